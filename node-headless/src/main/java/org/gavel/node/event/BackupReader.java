@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.server.recovery.RestorableEvent;
-import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.DirectoryState;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.client.EventSnapshot;
@@ -137,7 +137,7 @@ final class BackupReader implements AutoCloseable {
                 contents.numberOr("savedAtMs", Files.getLastModifiedTime(path).toMillis()));
         byte[] ring = readState(contents.number("ringBytes"));
         List<EventSnapshot.Auction> auctions = new ArrayList<>();
-        for (JsonFields one : contents.objects("auctions", RingState.SHARED_AUCTIONS_MAX)) {
+        for (JsonFields one : contents.objects("auctions", DirectoryState.SHARED_AUCTIONS_MAX)) {
             auctions.add(new EventSnapshot.Auction(
                     one.number("group"), one.number("index"), one.number("timeMs"), readState(one.number("bytes"))));
         }

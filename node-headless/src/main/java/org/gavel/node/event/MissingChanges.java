@@ -2,8 +2,10 @@ package org.gavel.node.event;
 
 import java.util.Optional;
 import org.gavel.node.server.recovery.Difference;
-import org.gavel.node.server.state.RingCommand;
-import org.gavel.node.server.state.WebChange;
+import org.gavel.node.server.state.ClusterCommand;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.WebChange;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.HistoryWords;
 import org.gavel.protocol.text.AmountNotation;
@@ -51,10 +53,10 @@ final class MissingChanges {
 
     /** Returns nothing for what the computers and phones do by themselves, and for what another list shows. */
     static Optional<String> describe(RingCommand request) {
-        if (request instanceof RingCommand.Erase) {
+        if (request instanceof ClusterCommand.Erase) {
             return Optional.of("The names were erased.");
         }
-        return request instanceof RingCommand.Web web ? Optional.ofNullable(describe(web.change())) : Optional.empty();
+        return request instanceof EventCommand.Web web ? Optional.ofNullable(describe(web.change())) : Optional.empty();
     }
 
     private static String describe(WebChange change) {

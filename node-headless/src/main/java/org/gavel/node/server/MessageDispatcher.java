@@ -49,10 +49,10 @@ final class MessageDispatcher {
         // Between the manager and the nodes of an auction
         router.on(Message.Assign.class, (from, assign) -> auctions.onAssign(from.node(), from.group(), assign));
         router.on(Message.Recover.class, (from, recover) -> auctions.onRecover(from.node(), from.group(), recover));
-        router.onManager(Message.AssignReply.class, (from, reply) -> current.desk().onAssignReply(from.node(), reply));
+        router.onManager(Message.AssignReply.class, (from, reply) -> current.auctionManager().onAssignReply(from.node(), reply));
         router.onManager(Message.ActiveReport.class, this::onActiveReport);
-        router.onManager(Message.NeedMember.class, (from, need) -> current.desk().onNeedMember(from.node(), need));
-        router.onManager(Message.Finished.class, (from, finished) -> current.desk().onFinished(from.node(), finished));
+        router.onManager(Message.NeedMember.class, (from, need) -> current.auctionManager().onNeedMember(from.node(), need));
+        router.onManager(Message.Finished.class, (from, finished) -> current.auctionManager().settlement().onFinished(from.node(), finished));
 
         // Clients, operators and monitors
         router.on(Message.Lookup.class, (from, lookup) -> lookups.onLookup(from.node(), lookup));
@@ -98,7 +98,7 @@ final class MessageDispatcher {
 
     /** The manager itself monitors every follower that the auctioneer's report does not list. */
     private void onActiveReport(Origin from, Message.ActiveReport report) {
-        current.desk().onActiveReport(from.node(), report);
+        current.auctionManager().onActiveReport(from.node(), report);
         participant.monitorPeers();
     }
 }

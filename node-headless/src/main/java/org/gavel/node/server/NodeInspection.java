@@ -132,7 +132,7 @@ public final class NodeInspection {
 
     /** Returns true if this node is a member of a ring and may be given one more auction. */
     public boolean hasRoom() {
-        return node.auctions().current() == null || isMember() && ringState().sharesNodes();
+        return node.auctions().current() == null || isMember() && ringState().duties().sharesNodes();
     }
 
     // ---------------------------------------------------------------- the auction that gives it its role
@@ -193,7 +193,7 @@ public final class NodeInspection {
 
     /** Returns the catalogue that this member uses while it is the manager. */
     public Catalogue catalogue() {
-        return node.desk().catalogue();
+        return node.auctionManager().catalogue();
     }
 
     /** Returns what this node would say of its copy in a census. */

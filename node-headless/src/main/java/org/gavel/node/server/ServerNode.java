@@ -12,7 +12,7 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.NodeControl;
 import org.gavel.node.server.context.NodeSettings;
 import org.gavel.node.server.context.NodeSummary;
-import org.gavel.node.server.manager.AuctionDesk;
+import org.gavel.node.server.manager.AuctionManager;
 import org.gavel.node.server.membership.ManagerDuties;
 import org.gavel.node.server.membership.Membership;
 import org.gavel.node.server.membership.Origin;
@@ -23,8 +23,8 @@ import org.gavel.node.server.membership.RingParticipant;
 import org.gavel.node.server.recovery.Continuations;
 import org.gavel.node.server.recovery.OwnCopy;
 import org.gavel.node.server.replication.CommandMeter;
-import org.gavel.node.server.state.CatalogueItem;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.items.CatalogueItem;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.heartbeat.FailureDetector;
@@ -135,7 +135,7 @@ public final class ServerNode {
     public List<Item> ringItems() {
         return summary().members().isEmpty()
                 ? List.of()
-                : participant.ring().state().items().stream()
+                : participant.ring().state().items().all().stream()
                         .map(CatalogueItem::item)
                         .toList();
     }
@@ -170,8 +170,8 @@ public final class ServerNode {
         return participant.ring();
     }
 
-    AuctionDesk desk() {
-        return current.desk();
+    AuctionManager auctionManager() {
+        return current.auctionManager();
     }
 
     Auctions auctions() {
@@ -199,9 +199,9 @@ public final class ServerNode {
     private final class Application implements RingApplication<RingState> {
         @Override
         public ManagerDuties dutiesIn(RingGroup<RingState> ring) {
-            AuctionDesk desk = new AuctionDesk(context, ring, items, database);
-            current.onEntered(desk);
-            return desk;
+            AuctionManager auctionManager = new AuctionManager(context, ring, items, database);
+            current.onEntered(auctionManager);
+            return auctionManager;
         }
 
         @Override

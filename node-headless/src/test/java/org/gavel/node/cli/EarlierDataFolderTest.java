@@ -225,7 +225,7 @@ class EarlierDataFolderTest {
 
     private static boolean isAlone(SimulatedNode node) {
         return node.inside().ringState() != null
-                && node.inside().ringState().web().event().computers().stream()
+                && node.inside().ringState().event().profile().computers().stream()
                         .anyMatch(computer -> computer.nodes().equals(List.of(node.uid())));
     }
 

@@ -27,8 +27,8 @@ import org.gavel.node.server.recovery.StoredEvent;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.ReplayedLog;
 import org.gavel.node.server.replication.SnapshotImage;
-import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.web.pictures.PictureStore;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.client.AuctionInfo;
@@ -221,7 +221,7 @@ class DamagedEventTest {
     @EnumSource
     void shouldLoseNothingWithTheNodesOwnLog(Harm harm) throws Exception {
         harm(logs().resolve(FileStore.FACTS_FILE), harm);
-        assertThat(salvage("No damage was found in the sales").auctionsRunning())
+        assertThat(salvage("No damage was found in the sales").directory().auctionsRunning())
                 .hasSize(2);
     }
 
@@ -229,7 +229,7 @@ class DamagedEventTest {
     @EnumSource(names = {"DELETED", "EMPTIED"})
     void shouldLoseNothingWithTheNodesIdentity(Harm harm) throws Exception {
         harm(folder.nodeData().resolve("node.json"), harm);
-        assertThat(salvage("No damage was found in the sales").auctionsRunning())
+        assertThat(salvage("No damage was found in the sales").directory().auctionsRunning())
                 .hasSize(2);
     }
 
@@ -237,7 +237,7 @@ class DamagedEventTest {
     @EnumSource
     void shouldCancelASaleOfWhichNothingIsLeft(Harm harm) throws Exception {
         harm(saleLog(), harm);
-        assertThat(salvage("is lost, with its lots and bids").auctions())
+        assertThat(salvage("is lost, with its lots and bids").directory().auctions())
                 .extracting(entry -> entry.auctionId() + " " + entry.stage())
                 .contains("silent-2 CANCELLED", "evening-3 RUNNING");
     }
@@ -251,13 +251,13 @@ class DamagedEventTest {
 
         RingState ring = salvage("2 sales and 0 entries");
 
-        assertThat(ring.auctionsRunning())
+        assertThat(ring.directory().auctionsRunning())
                 .extracting(DirectoryEntry::auctionId)
                 .containsExactly("silent-2", "evening-3");
-        assertThat(ring.auctionsRunning())
+        assertThat(ring.directory().auctionsRunning())
                 .as("the manager parses request IDs")
                 .allMatch(entry -> entry.assignment().requestId().matches("[0-9a-f]{1,16}"));
-        assertThat(ring.paddles().of(guest)).hasValue(510);
+        assertThat(ring.event().paddles().of(guest)).hasValue(510);
         assertThat(new String(ring.snapshot(), StandardCharsets.UTF_8))
                 .as("the unknown numbers below it are skipped, and do not become paddles of the room")
                 .doesNotContain("reservedPaddles");
@@ -295,7 +295,7 @@ class DamagedEventTest {
         String bytes = Files.readString(saleLog(), StandardCharsets.ISO_8859_1);
         Files.writeString(saleLog(), bytes.replace("Latecomer", "Lxtecomer"), StandardCharsets.ISO_8859_1);
 
-        assertThat(salvage("can be read with 1 bid; later bids").auctionsRunning())
+        assertThat(salvage("can be read with 1 bid; later bids").directory().auctionsRunning())
                 .hasSize(2);
     }
 
@@ -305,7 +305,7 @@ class DamagedEventTest {
         try (EventOnFolders event = new EventOnFolders(home)) {
             event.resume(folder);
         }
-        assertThat(salvage("can be read with 1 bid;").auctionsRunning()).hasSize(2);
+        assertThat(salvage("can be read with 1 bid;").directory().auctionsRunning()).hasSize(2);
     }
 
     @Test
@@ -364,7 +364,7 @@ class DamagedEventTest {
     @Test
     void shouldSalvageAnEventWhoseNodeLogHasLostOnlyItsEnd() throws Exception {
         loseTheLatestFact();
-        assertThat(salvage("the latest changes may be lost").auctionsRunning()).hasSize(2);
+        assertThat(salvage("the latest changes may be lost").directory().auctionsRunning()).hasSize(2);
     }
 
     @Test

@@ -17,7 +17,7 @@ import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.event.SimulatedEvent.Laptop;
-import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.DirectoryState;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -444,7 +444,7 @@ class HostedEventTest {
     void shouldRefuseASaleBeyondTheLimit() {
         event = new SimulatedEvent(17);
         Laptop first = event.add();
-        startSales(first, RingState.SHARED_AUCTIONS_MAX);
+        startSales(first, DirectoryState.SHARED_AUCTIONS_MAX);
 
         assertThatThrownBy(() -> first.client("robin")
                         .start(StartRequest.of("globe", 60_000))

@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.node.server.replication.SubmitResult;
-import org.gavel.node.server.state.AuctionStage;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionInfo;
@@ -58,8 +58,8 @@ class AuctionEndTest {
         List<Running> given = cluster.idle().subList(0, 2);
         cluster.net.partition(Stream.concat(sellers.stream().map(n -> n.host), Stream.of(mika.host)).toList(),
             cluster.alive().stream().filter(n -> !sellers.contains(n)).map(n -> n.host).toList());
-        inm.host.execute(() -> inm.node.ring().group().propose(new RingCommand.Members(LAMP, given.stream().map(n -> n.node.self()).toList()).toBytes(), 0));
-        cluster.await("their places are given away", () -> inm.node.ring().state().auctionOf(sellers.get(0).uid()).isEmpty(), 1_000);
+        inm.host.execute(() -> inm.node.ring().group().propose(new DirectoryCommand.Members(LAMP, given.stream().map(n -> n.node.self()).toList()).toBytes(), 0));
+        cluster.await("their places are given away", () -> inm.node.ring().state().duties().auctionOf(sellers.get(0).uid()).isEmpty(), 1_000);
         given.forEach(n -> n.host.crash());
         cluster.run(30_000);
 
@@ -109,7 +109,7 @@ class AuctionEndTest {
         assertThat(end().type()).isEqualTo("closed");
         assertThat(end().outcome().sold()).isFalse();
         cluster.await("it can be auctioned again", () -> cluster.inm() != null
-            && cluster.inm().node.ring().state().availableItems().stream().anyMatch(i -> i.id().equals("lamp")), 20_000);
+            && cluster.inm().node.ring().state().items().available().stream().anyMatch(i -> i.id().equals("lamp")), 20_000);
     }
 
     @Test
@@ -122,7 +122,7 @@ class AuctionEndTest {
         cluster.await("the end", () -> end() != null, 60_000);
 
         assertThat(end().outcome().sold()).isTrue();
-        assertThat(cluster.inm().node.ring().state().availableItems()).extracting(i -> i.id()).doesNotContain("lamp");
+        assertThat(cluster.inm().node.ring().state().items().available()).extracting(i -> i.id()).doesNotContain("lamp");
     }
 
     @Test
@@ -226,7 +226,7 @@ class AuctionEndTest {
     @Test
     void shouldKeepNothingOfAnAuctionOnceItsNodesAreIdleAgain() {
         startLamp(6, 10_000);
-        DirectoryEntry lamp = cluster.inm().node.ring().state().auction(LAMP).orElseThrow();
+        DirectoryEntry lamp = cluster.inm().node.ring().state().directory().auction(LAMP).orElseThrow();
         long group = lamp.assignment().group();
         List<Running> members = cluster.alive().stream().filter(n -> lamp.group().contains(n.node.self().uid())).toList();
         assertThat(members).hasSize(4).allMatch(n -> n.host.store().recover(group).isPresent());
@@ -260,7 +260,7 @@ class AuctionEndTest {
     // ---------------------------------------------------------------- vocabulary
 
     private AuctionStage stage() {
-        return cluster.inm() == null ? null : cluster.inm().node.ring().state().auction(LAMP).orElseThrow().stage();
+        return cluster.inm() == null ? null : cluster.inm().node.ring().state().directory().auction(LAMP).orElseThrow().stage();
     }
 
     private void startLamp(int nodes, long durationMs) {

@@ -43,7 +43,7 @@ class ClusterTest {
         cluster.await("all nodes are idle again", () -> cluster.idle().size() == 6, 60_000);
         ClusterStatus status = status(seller);
         assertThat(status.auctions()).extracting(AuctionInfo::priceCents).containsExactly(price + 1_000);
-        assertThat(cluster.inm().node.ring().state().availableItems()).extracting(i -> i.id()).doesNotContain("lamp");
+        assertThat(cluster.inm().node.ring().state().items().available()).extracting(i -> i.id()).doesNotContain("lamp");
     }
 
     @Test
@@ -147,9 +147,9 @@ class ClusterTest {
 
         cluster.await("it stands still", () -> status(mika).auctions().get(0).state().equals("paused"), 60_000);
         assertThat(status(mika).auctions().get(0).priceCents()).isEqualTo(price);
-        assertThat(cluster.inm().node.ring().state().availableItems()).extracting(i -> i.id()).doesNotContain("lamp");
+        assertThat(cluster.inm().node.ring().state().items().available()).extracting(i -> i.id()).doesNotContain("lamp");
         cluster.await("release", mika.client.release("lamp"), 20_000);
-        assertThat(cluster.inm().node.ring().state().availableItems()).extracting(i -> i.id()).contains("lamp");
+        assertThat(cluster.inm().node.ring().state().items().available()).extracting(i -> i.id()).contains("lamp");
         cluster.await("its nodes are idle again", () -> cluster.idle().size() == 3, 60_000);
     }
 

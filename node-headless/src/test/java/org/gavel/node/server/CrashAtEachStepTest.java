@@ -72,7 +72,7 @@ class CrashAtEachStepTest {
         check(tove, auction);
         cluster.settle();
         cluster.await("everybody is idle again", () -> cluster.idle().size() == cluster.alive().size() - 1, 90_000);
-        assertThat(cluster.inm().node.ring().state().auctions()).allMatch(a -> a.stage().isOver() && a.freed());
+        assertThat(cluster.inm().node.ring().state().directory().auctions()).allMatch(a -> a.stage().isOver() && a.freed());
     }
 
     private boolean isStep(TraceEvent event) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
-import org.gavel.node.server.state.CatalogueItem;
-import org.gavel.node.server.state.ItemStatus;
+import org.gavel.node.server.state.items.CatalogueItem;
+import org.gavel.node.server.state.items.ItemStatus;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,7 +65,7 @@ class ForgottenMachinesTest {
 
         cluster.settle();
         assertThat(cluster.alive()).hasSize(9).allSatisfy(n -> assertThat(
-                        new NodeInspection(n.node).ringState().item("lamp").orElseThrow())
+                        new NodeInspection(n.node).ringState().items().item("lamp").orElseThrow())
                 .extracting(CatalogueItem::status, CatalogueItem::auctionId)
                 .containsExactly(ItemStatus.SOLD, LAMP));
     }

@@ -79,7 +79,7 @@ class FoundationsTest {
 
         cluster.settle();
         assertThat(cluster.nodes).allMatch(n -> n.node.ring().foundation() == foundation);
-        assertThat(cluster.inm().node.ring().state().auction(auction.auctionId())).isPresent();
+        assertThat(cluster.inm().node.ring().state().directory().auction(auction.auctionId())).isPresent();
     }
 
     @Test
@@ -356,7 +356,7 @@ class FoundationsTest {
         Running inm = cluster.nodes.subList(4, 8).stream().filter(n -> n.node.isManager()).findFirst().orElseThrow();
         if (sells) {
             cluster.startAuction(sela, "lamp", 1_000);
-            cluster.await("its nodes are idle", () -> inm.node.ring().state().idleNodes().size() == 3, 60_000);
+            cluster.await("its nodes are idle", () -> inm.node.ring().state().duties().idleNodes().size() == 3, 60_000);
         }
         List<Running> others = cluster.nodes.subList(4, 8).stream().filter(n -> n != inm).toList();
         for (int left = 3; left >= 2; left--) {

@@ -10,8 +10,8 @@ import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.GroupMembers;
 import org.gavel.node.server.replication.ReplicatedGroup;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
@@ -54,7 +54,7 @@ class GroupStrengthTest {
         Running other = cluster.idle().get(0);
         List<NodeRef> named = cluster.auction(lamp).group().members().stream().map(m -> m.uid().equals(follower.uid()) ? other.node.self() : m).toList();
         other.host.powerOff();
-        inm.host.execute(() -> inm.node.ring().group().propose(new RingCommand.Members(lamp, named).toBytes(), 0));
+        inm.host.execute(() -> inm.node.ring().group().propose(new DirectoryCommand.Members(lamp, named).toBytes(), 0));
         cluster.await("its place is given away", () -> !cluster.auction(lamp).group().contains(follower.uid()), 1_000);
         cluster.run(30); // The members learn that the entry is committed.
         inm.host.crash();
@@ -286,16 +286,16 @@ class GroupStrengthTest {
         String lamp = cluster.startAuction(cluster.bidder("sela"), "lamp", 600_000).auctionId();
         cluster.await("three whole copies", () -> cluster.isWhole(lamp), 10_000);
         Running inm = cluster.inm();
-        NodeRef next = inm.node.ring().state().idleNodes().get(0);
+        NodeRef next = inm.node.ring().state().duties().idleNodes().get(0);
         Running busy = cluster.idle().stream().filter(n -> n.uid().equals(next.uid())).findFirst().orElseThrow();
-        DirectoryEntry auction = inm.node.ring().state().auction(lamp).orElseThrow();
+        DirectoryEntry auction = inm.node.ring().state().directory().auction(lamp).orElseThrow();
         busy.host.execute(() -> busy.node.auctions().onAssign(inm.node.self(), 99, new Message.Assign(inm.node.ring().view().id(), inm.node.ring().group().epoch(),
             "vase-98", auction.group().members(), List.of(), auction.assignment().item().toJson().toString(), 60_000, new Uid(1), "sela")));
         cluster.followers(lamp).get(0).host.crash();
 
         cluster.await("three whole copies, by the node that does come", () -> cluster.isWhole(lamp), 6_000);
         assertThat(cluster.copies(lamp)).doesNotContain(busy);
-        assertThat(inm.node.ring().state().auctionOf(busy.uid())).as("and the ring counts it idle").isEmpty();
+        assertThat(inm.node.ring().state().duties().auctionOf(busy.uid())).as("and the ring counts it idle").isEmpty();
     }
 
     /** There are no more idle nodes than that: a second change that undid the first would have none left to name. */
@@ -318,7 +318,7 @@ class GroupStrengthTest {
         String lamp = cluster.startAuction(cluster.bidder("sela"), "lamp", 600_000).auctionId();
         cluster.await("three whole copies", () -> cluster.isWhole(lamp), 10_000);
         Running active = cluster.active(lamp);
-        List<NodeRef> named = cluster.inm().node.ring().state().auction(lamp).orElseThrow().group().members();
+        List<NodeRef> named = cluster.inm().node.ring().state().directory().auction(lamp).orElseThrow().group().members();
         List<Running> followers = cluster.followers(lamp).stream().sorted(Comparator.comparing(f -> named.indexOf(f.node.self()))).toList();
         active.host.execute(() -> active.node.detector().declare(followers.get(0).node.self(), Health.PRESUMED_DEAD, FailureCause.UNACKNOWLEDGED));
         active.host.execute(() -> active.node.detector().answered(followers.get(0).node.self().peer()));
@@ -344,7 +344,7 @@ class GroupStrengthTest {
         NodeRef self = newcomer.node.self();
         NodeRef sender = new NodeRef(self.uid(), self.incarnation(), self.address(), "", ProcessIdentity.UNKNOWN);
         long logId = cluster.group(newcomer, lamp).logId();
-        inm.host.execute(() -> inm.node.desk().onAssignReply(sender, new Message.AssignReply(lamp, true, "", logId)));
+        inm.host.execute(() -> inm.node.auctionManager().onAssignReply(sender, new Message.AssignReply(lamp, true, "", logId)));
         cluster.await("it counts", () -> cluster.isWhole(lamp), 5_000);
 
         assertThat(cluster.group(cluster.active(lamp), lamp).group().committedConfiguration().acceptors()).extracting(Acceptor::node).contains(self);
@@ -364,7 +364,7 @@ class GroupStrengthTest {
             ReplicatedGroup log = inm.node.ring().group();
             // While a view is on its way commands wait behind it; they go with the epoch.
             log.reconfigure(log.committedConfiguration().acceptors(), log.committedConfiguration().payload());
-            inm.node.desk().onNeedMember(active, new Message.NeedMember(lamp, 1, counted, List.of(lost.uid())));
+            inm.node.auctionManager().onNeedMember(active, new Message.NeedMember(lamp, 1, counted, List.of(lost.uid())));
             log.takeOver(log.highestEpoch() + 1);
         });
 
@@ -372,6 +372,6 @@ class GroupStrengthTest {
     }
 
     private List<Uid> named(String auctionId) {
-        return cluster.inm().node.ring().state().auction(auctionId).orElseThrow().group().members().stream().map(NodeRef::uid).toList();
+        return cluster.inm().node.ring().state().directory().auction(auctionId).orElseThrow().group().members().stream().map(NodeRef::uid).toList();
     }
 }

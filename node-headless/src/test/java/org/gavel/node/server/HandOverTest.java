@@ -66,7 +66,7 @@ class HandOverTest {
         cluster.inm().host.crash();
         cluster.await("another one leads", () -> cluster.inm() != null, 10_000);
         cluster.run(100);
-        assertThat(cluster.inm().node.desk().report(auction.auctionId()).priceCents()).isEqualTo(90_000);
+        assertThat(cluster.inm().node.auctionManager().reports().newest(auction.auctionId()).priceCents()).isEqualTo(90_000);
     }
 
     /** It would take itself for the INM for ever: stand in no election, and pass on to itself, without end, what members hear of another ring. */
@@ -100,7 +100,7 @@ class HandOverTest {
 
         assertThat(cluster.bid(mika, auction.auctionId(), 9_000_000).accepted()).isTrue();
         cluster.settle();
-        assertThat(cluster.inm().node.ring().state().auctions()).hasSize(1);
+        assertThat(cluster.inm().node.ring().state().directory().auctions()).hasSize(1);
     }
 
     static IntStream steps() {

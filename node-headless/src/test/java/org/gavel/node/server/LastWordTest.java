@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
-import org.gavel.node.server.state.AuctionStage;
+import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.junit.jupiter.api.Test;
 

@@ -40,7 +40,7 @@ class LeaderlessTest {
         cluster.net.heal();
 
         cluster.settle();
-        assertThat(cluster.inm().node.ring().state().auction(LAMP)).isPresent();
+        assertThat(cluster.inm().node.ring().state().directory().auction(LAMP)).isPresent();
     }
 
     /** Two of three are left, but the view of two that one of them holds may be committed, and the other of those two has given its copy up. */

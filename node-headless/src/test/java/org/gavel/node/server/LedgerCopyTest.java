@@ -54,7 +54,7 @@ class LedgerCopyTest {
         cluster.active(SALE).host.crash();
         cluster.await("a successor", () -> cluster.active(SALE) != null, 10_000);
         Running successor = cluster.active(SALE);
-        assertThat(successor.node.ring().state().ledger().size()).isZero();
+        assertThat(successor.node.ring().state().event().ledger().size()).isZero();
         cluster.await("the void", () -> sold(successor) == 1, 100);
 
         assertThat(cluster.net.runUntil(() -> sold(successor) == 2, 5_000)).isFalse();

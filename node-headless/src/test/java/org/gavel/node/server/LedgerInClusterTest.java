@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
-import org.gavel.node.server.state.AuctionStage;
+import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -145,7 +145,7 @@ class LedgerInClusterTest {
         Running manager = cluster.inm();
         CompletableFuture<Ledger> paid = pay(dora, read(dora));
         cluster.await(
-                "the manager has the entry", () -> cluster.state().ledger().size() == 1, 1_000);
+                "the manager has the entry", () -> cluster.state().event().ledger().size() == 1, 1_000);
         manager.host.crash();
         assertThat(paid).isNotDone();
         assertThat(await(paid).bills()).extracting(Bill::paidCents).containsExactly(55_00L);
@@ -218,7 +218,7 @@ class LedgerInClusterTest {
         cluster.start(9).settle();
         SaleTerms terms = new SaleTerms(SaleWay.LIVE, 60_000, 1_000, 5_000, 100, "€", Steps.USUAL);
         clara.client.startSale(SaleRequest.of("evening", "evening", terms));
-        cluster.await("the assignment", () -> cluster.state().auction(EVENING).isPresent(), 5_000);
+        cluster.await("the assignment", () -> cluster.state().directory().auction(EVENING).isPresent(), 5_000);
         List<Running> group = cluster.nodes.stream()
                 .filter(node -> cluster.auction(EVENING).group().contains(node.uid()))
                 .toList();
@@ -262,7 +262,7 @@ class LedgerInClusterTest {
                 .mapToObj(paddle -> new Changes.Listed(paddle, "Guest with a long name " + paddle))
                 .toList();
         Ledger written = await(dora.client.recordAll(Ledger.EMPTY.changes().guestList(guests), ""));
-        assertThat(cluster.state().ledger().page(0))
+        assertThat(cluster.state().event().ledger().page(0))
                 .hasSizeLessThan(written.entries().size());
         assertThat(read(clara).guests()).hasSize(2_000);
     }

@@ -11,10 +11,10 @@ import org.gavel.node.server.auction.AuctioneerElection;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.ReplicatedGroup;
-import org.gavel.node.server.state.Assignment;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.Assignment;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
@@ -48,7 +48,7 @@ class LeftBehindTest {
         cluster.await("it is idle", () -> cluster.group(follower, lamp) == null, 20_000);
         assertThat(left).containsExactly("is idle again: " + lamp + " continues without this node");
         assertThat(cluster.isWhole(lamp)).isTrue();
-        assertThat(cluster.inm().node.ring().state().auctionOf(follower.uid())).isEmpty();
+        assertThat(cluster.inm().node.ring().state().duties().auctionOf(follower.uid())).isEmpty();
     }
 
     /** Heard again before its active's next heartbeat, as when a partition ends: a group forgets the living, too, whom nobody counts. */
@@ -99,7 +99,7 @@ class LeftBehindTest {
         Running replacement = cluster.idle().get(0);
         cluster.net.cut(active.host, replacement.host);
         isThoughtDead(follower, List.of(active));
-        cluster.await("its place is given away", () -> active.node.ring().state().auctionOf(follower.uid()).isEmpty(), 5_000);
+        cluster.await("its place is given away", () -> active.node.ring().state().duties().auctionOf(follower.uid()).isEmpty(), 5_000);
         active.host.execute(() -> active.node.auctions().onAlive(follower.node.self()));
         cluster.net.mend(active.host, replacement.host);
 
@@ -115,7 +115,7 @@ class LeftBehindTest {
         Running first = cluster.idle().get(0);
         cluster.net.partition(List.of(first.host), cluster.idle().stream().filter(n -> n != first).map(n -> n.host).toList());
         String lamp = cluster.startAuction(cluster.bidder("sela"), "lamp", 600_000).auctionId();
-        cluster.await("its place is given away", () -> cluster.state().auctionOf(first.uid()).isEmpty() && cluster.group(first, lamp) != null, 20_000);
+        cluster.await("its place is given away", () -> cluster.state().duties().auctionOf(first.uid()).isEmpty() && cluster.group(first, lamp) != null, 20_000);
         cluster.run(20_000);
         assertThat(cluster.group(first, lamp)).isNotNull();
         cluster.net.heal();
@@ -147,7 +147,7 @@ class LeftBehindTest {
         Running newcomer = idle.stream().filter(n -> isCountedByALaterEntry(n, lamp)).findFirst().orElseThrow();
         cluster.net.cut(cluster.active(lamp).host, newcomer.host);
         giveAway(lamp, newcomer, idle.stream().filter(n -> n != newcomer).findFirst().orElseThrow());
-        cluster.await("the ring names another", () -> newcomer.node.ring().state().auctionOf(newcomer.uid()).isEmpty(), 1_000);
+        cluster.await("the ring names another", () -> newcomer.node.ring().state().duties().auctionOf(newcomer.uid()).isEmpty(), 1_000);
         cluster.run(100);
 
         assertThat(isCountedByALaterEntry(newcomer, lamp)).isTrue();
@@ -168,7 +168,7 @@ class LeftBehindTest {
         Running newcomer = idle.stream().filter(n -> isCountedByALaterEntry(n, lamp)).findFirst().orElseThrow();
         cluster.net.cut(cluster.active(lamp).host, newcomer.host);
         giveAway(lamp, newcomer, idle.stream().filter(n -> n != newcomer).findFirst().orElseThrow());
-        cluster.await("the ring names another", () -> newcomer.node.ring().state().auctionOf(newcomer.uid()).isEmpty(), 1_000);
+        cluster.await("the ring names another", () -> newcomer.node.ring().state().duties().auctionOf(newcomer.uid()).isEmpty(), 1_000);
         former.host.execute(() -> former.node.linkLayer().sendUnreliable(newcomer.node.self(), numberOf(lamp), new Message.Over(before, "a former active says so")));
         cluster.run(100);
 
@@ -217,12 +217,12 @@ class LeftBehindTest {
     }
 
     private long numberOf(String lamp) {
-        return cluster.inm().node.ring().state().auction(lamp).orElseThrow().assignment().group();
+        return cluster.inm().node.ring().state().directory().auction(lamp).orElseThrow().assignment().group();
     }
 
     private Message.Assign lateAssignment(String lamp) {
         RingGroup<RingState> ring = cluster.inm().node.ring();
-        DirectoryEntry entry = ring.state().auction(lamp).orElseThrow();
+        DirectoryEntry entry = ring.state().directory().auction(lamp).orElseThrow();
         Assignment given = entry.assignment();
         return new Message.Assign(ring.view().id(), ring.group().epoch(), lamp, entry.group().members(), List.of(), given.item().toJson().toString(),
             given.durationMs(), given.seller(), given.sellerName());
@@ -241,7 +241,7 @@ class LeftBehindTest {
         successor.host.crash();
 
         cluster.await("the ring names all that serve", () -> cluster.isWhole(lamp) && cluster.alive().stream().filter(n -> cluster.group(n, lamp) != null)
-            .allMatch(n -> cluster.inm().node.ring().state().auctionOf(n.uid()).isPresent()), 30_000);
+            .allMatch(n -> cluster.inm().node.ring().state().duties().auctionOf(n.uid()).isPresent()), 30_000);
     }
 
     @Test
@@ -274,7 +274,7 @@ class LeftBehindTest {
         NodeRef before = left.node.self();
         cluster.followers(lamp).forEach(f -> f.host.execute(
             () -> cluster.group(f, lamp).group().onMessage(before.peer(), before, new Message.Fenced(1, epoch)))); // they have heard of that epoch
-        inm.host.execute(() -> inm.node.ring().group().propose(new RingCommand.Activated(lamp, epoch, ended.uid(), List.of(ended.uid())).toBytes(), 0));
+        inm.host.execute(() -> inm.node.ring().group().propose(new DirectoryCommand.Activated(lamp, epoch, ended.uid(), List.of(ended.uid())).toBytes(), 0));
         cluster.await("the ring names another alone", () -> membersNamed(lamp).equals(List.of(ended.node.self())), 1_000);
         ended.host.powerOff();
         cluster.await("their active gives way", () -> !cluster.group(left, lamp).isAuctioneer(), 5_000);
@@ -285,16 +285,16 @@ class LeftBehindTest {
 
     private void oneAndThreeServeAsTheRingNamesThem(String lamp) {
         cluster.await("the ring names all that serve", () -> cluster.isWhole(lamp) && cluster.alive().stream().filter(n -> cluster.group(n, lamp) != null)
-            .allMatch(n -> cluster.inm() != null && cluster.state().auctionOf(n.uid()).isPresent()), 30_000);
+            .allMatch(n -> cluster.inm() != null && cluster.state().duties().auctionOf(n.uid()).isPresent()), 30_000);
         assertThat(cluster.alive().stream().filter(n -> cluster.group(n, lamp) != null)).as("one active and three followers").hasSize(4);
     }
 
     private void giveAway(String lamp, Running member, Running successor) {
         Running inm = cluster.inm();
-        List<NodeRef> others = new ArrayList<>(inm.node.ring().state().auction(lamp).orElseThrow().group().members());
+        List<NodeRef> others = new ArrayList<>(inm.node.ring().state().directory().auction(lamp).orElseThrow().group().members());
         others.replaceAll(n -> n.sameStart(member.node.self()) ? successor.node.self() : n);
-        inm.host.execute(() -> inm.node.ring().group().propose(new RingCommand.Members(lamp, others).toBytes(), 0));
-        cluster.await("its place is given away", () -> inm.node.ring().state().auctionOf(member.uid()).isEmpty(), 5_000);
+        inm.host.execute(() -> inm.node.ring().group().propose(new DirectoryCommand.Members(lamp, others).toBytes(), 0));
+        cluster.await("its place is given away", () -> inm.node.ring().state().duties().auctionOf(member.uid()).isEmpty(), 5_000);
     }
 
     /** A verdict that was taken back late: its active counts it again, and the ring had been asked to do without it. */
@@ -305,7 +305,7 @@ class LeftBehindTest {
         theRingNames(lamp, membersNamed(lamp).stream().filter(n -> !n.sameStart(follower.node.self())).toList());
 
         cluster.await("the ring names all four", () -> membersNamed(lamp).size() == 4, 20_000);
-        assertThat(cluster.inm().node.ring().state().auctionOf(follower.uid())).isPresent();
+        assertThat(cluster.inm().node.ring().state().duties().auctionOf(follower.uid())).isPresent();
         assertThat(cluster.isWhole(lamp)).isTrue();
     }
 
@@ -381,12 +381,12 @@ class LeftBehindTest {
     }
 
     private List<NodeRef> membersNamed(String auctionId) {
-        return cluster.inm().node.ring().state().auction(auctionId).orElseThrow().group().members();
+        return cluster.inm().node.ring().state().directory().auction(auctionId).orElseThrow().group().members();
     }
 
     private void theRingNames(String auctionId, List<NodeRef> members) {
         Running inm = cluster.inm();
-        inm.host.execute(() -> inm.node.ring().group().propose(new RingCommand.Members(auctionId, members).toBytes(), 0));
+        inm.host.execute(() -> inm.node.ring().group().propose(new DirectoryCommand.Members(auctionId, members).toBytes(), 0));
         cluster.await("the ring names them", () -> membersNamed(auctionId).equals(members), 5_000);
     }
 

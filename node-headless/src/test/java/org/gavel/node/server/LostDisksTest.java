@@ -182,7 +182,7 @@ class LostDisksTest {
         cluster.run(30_000);
 
         assertThat(back.node.ring().foundation()).isEqualTo(instanceId);
-        assertThat(back.node.ring().state().ledger().size()).isEqualTo(1);
+        assertThat(back.node.ring().state().event().ledger().size()).isEqualTo(1);
         assertThat(await(olga.client.status()).warning()).contains("amber", "holds an event of its own");
         assertThat(cluster.inm().node.summary().notice()).contains("amber", "holds an event of its own");
     }

@@ -133,8 +133,8 @@ class NamesakeTest {
     void shouldTellNobodyTheResultOfAnotherAuctionOfThatName() {
         cluster.start(6).settle();
         cluster.startAuction(cluster.bidder("sela"), "lamp", 5_000);
-        cluster.await("it is over", () -> cluster.inm().node.ring().state().auction(LAMP).orElseThrow().freed(), 60_000);
-        long own = cluster.inm().node.ring().state().auction(LAMP).orElseThrow().assignment().group();
+        cluster.await("it is over", () -> cluster.inm().node.ring().state().directory().auction(LAMP).orElseThrow().freed(), 60_000);
+        long own = cluster.inm().node.ring().state().directory().auction(LAMP).orElseThrow().assignment().group();
         List<String> codes = new ArrayList<>();
         NodeRef client = listening(codes);
         Running node = cluster.idle().get(0);

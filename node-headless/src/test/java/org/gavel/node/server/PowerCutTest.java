@@ -9,9 +9,9 @@ import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.context.NodeSettings;
 import org.gavel.node.server.membership.Membership;
-import org.gavel.node.server.state.AuctionStage;
-import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
@@ -71,7 +71,7 @@ class PowerCutTest {
         cluster.settle();
         cluster.await(
                 "a manager that knows the auction",
-                () -> cluster.inm().node.desk().report(LAMP) != null,
+                () -> cluster.inm().node.auctionManager().reports().newest(LAMP) != null,
                 10_000);
     }
 
@@ -167,14 +167,14 @@ class PowerCutTest {
         cluster.start(9).settle();
         cluster.bidder("sela").client.start(StartRequest.of("lamp", 120_000));
         RingState ring = cluster.inm().node.ring().state();
-        cluster.await("its nodes are chosen", () -> ring.auction(LAMP).isPresent(), 5_000);
+        cluster.await("its nodes are chosen", () -> ring.directory().auction(LAMP).isPresent(), 5_000);
         cluster.nodes.stream()
-                .filter(n -> ring.auction(LAMP)
+                .filter(n -> ring.directory().auction(LAMP)
                         .orElseThrow()
                         .group()
                         .contains(n.node.self().uid()))
                 .forEach(n -> n.host.storeDelay(300));
-        cluster.await("it may begin", () -> ring.auction(LAMP).orElseThrow().stage() == AuctionStage.ELECTING, 5_000);
+        cluster.await("it may begin", () -> ring.directory().auction(LAMP).orElseThrow().stage() == AuctionStage.ELECTING, 5_000);
         cluster.losePower(cluster.nodes, HOUR_MS);
 
         awaitAuctioneer();
@@ -238,7 +238,7 @@ class PowerCutTest {
             cluster.run(1);
         }
         Running manager = cluster.inm();
-        DirectoryEntry lamp = manager.node.ring().state().auction(LAMP).orElseThrow();
+        DirectoryEntry lamp = manager.node.ring().state().directory().auction(LAMP).orElseThrow();
         Message.Assign first = new Message.Assign(
                 manager.node.ring().view().id(),
                 1,

@@ -49,7 +49,7 @@ class RepeatedRequestTest {
                 .isEqualTo(
                         "an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 2 are free; start more nodes");
         cluster.run(5_000);
-        assertThat(cluster.state().auctions())
+        assertThat(cluster.state().directory().auctions())
                 .as("auctions unknown to their seller")
                 .isEmpty();
     }
@@ -67,7 +67,7 @@ class RepeatedRequestTest {
         cluster.run(900);
         cluster.start("tove", "lamp");
         cluster.run(90);
-        assertThat(cluster.state().auction("lamp-2")).as("tove's").isPresent();
+        assertThat(cluster.state().directory().auction("lamp-2")).as("tove's").isPresent();
         cluster.net.mend(manager.host, olga.host);
         cluster.await("an answer", release::isDone, 5_000);
         cluster.run(1_000);
@@ -96,7 +96,7 @@ class RepeatedRequestTest {
                 .isEqualTo(
                         "an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 2 are free; start more nodes");
         cluster.run(5_000);
-        assertThat(cluster.state().auctions())
+        assertThat(cluster.state().directory().auctions())
                 .as("auctions unknown to their seller")
                 .isEmpty();
     }
@@ -116,7 +116,7 @@ class RepeatedRequestTest {
         cluster.run(500);
         cluster.start("tove", "lamp");
         cluster.run(90);
-        assertThat(cluster.state().auction("lamp-2")).as("tove's").isPresent();
+        assertThat(cluster.state().directory().auction("lamp-2")).as("tove's").isPresent();
         cluster.loseTheInm();
         cluster.await("an answer", release::isDone, 5_000);
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
-import org.gavel.node.server.state.AuctionStage;
+import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;

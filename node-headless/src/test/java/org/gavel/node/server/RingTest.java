@@ -10,7 +10,8 @@ import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.node.server.membership.ViewPayload;
-import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.items.ItemCommand;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.StartResult;
@@ -79,7 +80,7 @@ class RingTest {
     void shouldTakeInManyAtOnceByTheStateWhereTheLogIsLong() {
         cluster.start(5).settle();
         Running inm = cluster.inm();
-        RingCommand refused = new RingCommand.Catalogue(ItemCatalogue.samples().items());
+        RingCommand refused = new ItemCommand.Catalogue(ItemCatalogue.samples().items());
         for (int i = 0; i < 100; i++) {
             inm.host.execute(() -> inm.node.ring().group().propose(refused.toBytes(), 0));
             cluster.run(10); // An equal proposal is ignored until the last one is committed.

@@ -73,7 +73,7 @@ class SecuredWebGuestsTest {
                 .isEqualTo(501);
         assertThat(answer(web.currentDirectory()).urls()).hasSize(5);
         assertThat(answer(web.directory()).joinCode()).isEqualTo(JoinCode.of(KEY));
-        assertThat(world.manager().inside().ringState().people().of("web")).isNull();
+        assertThat(world.manager().inside().ringState().access().people().of("web")).isNull();
 
         WebCalls other = seller.client().web();
         answer(other.setPictures("lamp", PICTURE));
@@ -125,7 +125,7 @@ class SecuredWebGuestsTest {
                 .noneMatch(line -> line.kind().isRefusal());
         RingState restored = new RingState();
         restored.restore(world.manager().inside().ringState().snapshot());
-        assertThat(restored.web().isWebNode(webKey.open())).isTrue();
+        assertThat(restored.event().web().isWebNode(webKey.open())).isTrue();
     }
 
     @Test

@@ -14,8 +14,8 @@ import org.gavel.node.server.context.NodeSettings;
 import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.membership.Membership;
 import org.gavel.node.server.replication.ReplicatedGroup;
-import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.AuctionEvent;
@@ -385,7 +385,7 @@ final class SimulatedCluster {
     }
 
     DirectoryEntry auction(String auctionId) {
-        return state().auction(auctionId).orElseThrow();
+        return state().directory().auction(auctionId).orElseThrow();
     }
 
     /** So many nodes, one of which sells a lamp to this bidder, with a whole copy at each acceptor. */

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.server.SimulatedCluster.Bidder;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.ResultLimits;
+import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.node.server.state.directory.ResultLimits;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.client.NewItem;
 import org.gavel.protocol.ledger.Bill;
@@ -37,7 +37,7 @@ class SingleAuctionBillsTest {
 
     private void awaitEnd() {
         cluster.await(
-                "idle nodes", () -> cluster.state().auctions().stream().allMatch(DirectoryEntry::freed), BOUND_MS);
+                "idle nodes", () -> cluster.state().directory().auctions().stream().allMatch(DirectoryEntry::freed), BOUND_MS);
         cluster.await("released replicas", () -> cluster.idle().size() == 4, BOUND_MS);
     }
 

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
-import org.gavel.node.server.state.AuctionStage;
-import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
@@ -155,7 +155,7 @@ class StaleWordsTest {
         cluster.run(5_000);
         List<SimulatedHost> two = cluster.followers(LAMP).subList(0, 2).stream().map(f -> f.host).toList();
         cluster.net.partition(two, cluster.alive().stream().map(n -> n.host).filter(h -> !two.contains(h)).toList());
-        cluster.await("reported as paused", () -> "paused".equals(cluster.inm().node.desk().report(LAMP).state()), 20_000);
+        cluster.await("reported as paused", () -> "paused".equals(cluster.inm().node.auctionManager().reports().newest(LAMP).state()), 20_000);
         cluster.net.heal();
         assertThat(cluster.bid(mika, LAMP, 50_000).accepted()).isTrue();
 
@@ -173,7 +173,7 @@ class StaleWordsTest {
         active.host.crash();
         cluster.await("known dead", () -> cluster.inm().node.ring().isDead(active.uid()), 5_000);
         Running inm = cluster.inm();
-        inm.host.execute(() -> inm.node.desk().onRelease(operator, 1, "lamp"));
+        inm.host.execute(() -> inm.node.auctionManager().settlement().onRelease(operator, 1, "lamp"));
         cluster.run(1_000);
 
         assertThat(cluster.auction(LAMP).stage()).isEqualTo(AuctionStage.RUNNING);
@@ -193,11 +193,11 @@ class StaleWordsTest {
         active.host.powerOff();
         machines.await("another INM knows that the active is dead", () -> machines.inm() != null && machines.inm().node.ring().isDead(active.uid()), 20_000);
         Running inm = machines.inm();
-        assertThat(inm.node.desk().report(LAMP)).as("it has heard no other one").isNull();
-        inm.host.execute(() -> inm.node.desk().onRelease(operator, 1, "lamp"));
+        assertThat(inm.node.auctionManager().reports().newest(LAMP)).as("it has heard no other one").isNull();
+        inm.host.execute(() -> inm.node.auctionManager().settlement().onRelease(operator, 1, "lamp"));
         machines.run(1_000);
 
-        assertThat(inm.node.ring().state().auction(LAMP).orElseThrow().stage()).isEqualTo(AuctionStage.RUNNING);
+        assertThat(inm.node.ring().state().directory().auction(LAMP).orElseThrow().stage()).isEqualTo(AuctionStage.RUNNING);
     }
 
     /** Its last report was that it sells. Since then it was deposed, and two of three copies are silent for good. */
@@ -234,8 +234,8 @@ class StaleWordsTest {
         List<NodeRef> given = cluster.idle().subList(0, 2).stream().map(n -> n.node.self()).toList();
         List<SimulatedHost> side = Stream.concat(sellers.stream().map(n -> n.host), Stream.of(mika.host)).toList();
         cluster.net.partition(side, cluster.alive().stream().map(n -> n.host).filter(h -> !side.contains(h)).toList());
-        inm.host.execute(() -> inm.node.ring().group().propose(new RingCommand.Members(LAMP, given).toBytes(), 0));
-        cluster.await("their places are given away", () -> inm.node.ring().state().auctionOf(sellers.get(0).uid()).isEmpty(), 1_000);
+        inm.host.execute(() -> inm.node.ring().group().propose(new DirectoryCommand.Members(LAMP, given).toBytes(), 0));
+        cluster.await("their places are given away", () -> inm.node.ring().state().duties().auctionOf(sellers.get(0).uid()).isEmpty(), 1_000);
         assertThat(cluster.bid(mika, LAMP, 50_000).accepted()).isTrue();
         cluster.await("all know the end", () -> sellers.stream().allMatch(n -> cluster.group(n, LAMP).endIndex() > 0), 40_000);
         cluster.run(100);
@@ -290,7 +290,7 @@ class StaleWordsTest {
         Running another = idle.stream().filter(n -> n != newcomer && n != inm).findFirst().orElseThrow();
         List<NodeRef> named = cluster.auction(LAMP).group().members().stream().map(n -> n.sameStart(newcomer.node.self()) ? another.node.self() : n).toList();
         another.host.pause(3_000);
-        inm.host.execute(() -> inm.node.ring().group().propose(new RingCommand.Members(LAMP, named).toBytes(), 0));
+        inm.host.execute(() -> inm.node.ring().group().propose(new DirectoryCommand.Members(LAMP, named).toBytes(), 0));
         cluster.run(200);
         followers.get(1).host.crash();
         cluster.run(3_000);

@@ -13,10 +13,10 @@ import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.manager.StartAuctionService;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.membership.ViewPayload;
-import org.gavel.node.server.state.AuctionStage;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
@@ -40,7 +40,7 @@ class StartTest {
         assertThat(lamp).isCompleted();
         assertThat(sextant).isCompleted();
         Set<Uid> busy = new HashSet<>();
-        for (DirectoryEntry auction : cluster.state().auctions()) {
+        for (DirectoryEntry auction : cluster.state().directory().auctions()) {
             auction.group().members().forEach(m -> assertThat(busy.add(m.uid())).as(m + " serves one auction").isTrue());
         }
         assertThat(busy).hasSize(8);
@@ -64,7 +64,7 @@ class StartTest {
     void shouldNotReleaseWhatALivingActiveSells() {
         cluster.start(6).settle();
         cluster.startAuction(cluster.bidder("sela"), "lamp", 600_000);
-        cluster.await("the active reports that it runs", () -> "running".equals(cluster.inm().node.desk().report("lamp-1").state()), 10_000);
+        cluster.await("the active reports that it runs", () -> "running".equals(cluster.inm().node.auctionManager().reports().newest("lamp-1").state()), 10_000);
         assertThat(cluster.refusal(cluster.bidder("olga").client.release("lamp"))).startsWith("item 'lamp' is being auctioned: lamp-1 is running on ")
             .endsWith("; wait until it ends, or stop its nodes first");
         assertThat(cluster.auction("lamp-1").stage()).isEqualTo(AuctionStage.RUNNING);
@@ -80,8 +80,8 @@ class StartTest {
         before.host.crash();
         cluster.await("another INM", () -> cluster.inm() != null && cluster.inm() != before && cluster.inm().node.isManager(), 20_000);
         Running inm = cluster.inm();
-        assertThat(inm.node.desk().report("lamp-1")).as("it has not heard the active").isNull();
-        inm.host.execute(() -> inm.node.desk().onRelease(before.node.self(), 1, "lamp"));
+        assertThat(inm.node.auctionManager().reports().newest("lamp-1")).as("it has not heard the active").isNull();
+        inm.host.execute(() -> inm.node.auctionManager().settlement().onRelease(before.node.self(), 1, "lamp"));
         cluster.run(1_000);
 
         assertThat(cluster.auction("lamp-1").stage()).isEqualTo(AuctionStage.RUNNING);
@@ -99,7 +99,7 @@ class StartTest {
         cluster.net.heal();
         cluster.await("its nodes elect as soon as they can", () -> cluster.active("lamp-1") != null, 10_000);
         cluster.await("the ring knows", () -> cluster.auction("lamp-1").stage() == AuctionStage.RUNNING, 5_000);
-        assertThat(cluster.inm().node.desk().isBusy()).as("nothing is under way").isFalse();
+        assertThat(cluster.inm().node.auctionManager().isBusy()).as("nothing is under way").isFalse();
     }
 
     @Test
@@ -119,7 +119,7 @@ class StartTest {
     void shouldBeginThoughTheInmEndsAsItLetsItsNodesElect() {
         cluster.start(8).settle();
         CompletableFuture<StartResult> lamp = cluster.start("sela", "lamp");
-        cluster.await("it is claimed", () -> cluster.state().auction("lamp-1").isPresent(), 1_000);
+        cluster.await("it is claimed", () -> cluster.state().directory().auction("lamp-1").isPresent(), 1_000);
         awaitThatItsNodesMayElect("lamp-1");
         cluster.loseTheInm();
 
@@ -144,7 +144,7 @@ class StartTest {
         cluster.start(9).settle();
         powerOffTwoAcceptorsOfTheNextAuction();
         CompletableFuture<StartResult> lamp = cluster.start("sela", "lamp");
-        cluster.await("it is claimed", () -> cluster.state().auction("lamp-1").isPresent(), 1_000);
+        cluster.await("it is claimed", () -> cluster.state().directory().auction("lamp-1").isPresent(), 1_000);
         cluster.loseTheInm();
 
         assertThat(cluster.refusal(lamp)).isEqualTo("the auction could not be started: too few of its nodes responded; try again");
@@ -188,7 +188,7 @@ class StartTest {
         group.forEach(n -> n.host.crash());
 
         assertThat(cluster.refusal(lamp)).isEqualTo("the auction could not be started: all its nodes are confirmed dead; try again");
-        assertThat(cluster.state().availableItems()).as("nobody is left to say that it was not sold").extracting(i -> i.id()).doesNotContain("lamp");
+        assertThat(cluster.state().items().available()).as("nobody is left to say that it was not sold").extracting(i -> i.id()).doesNotContain("lamp");
     }
 
     /** Two of its acceptors may have opened it, and sell: the claim stays, and the seller is told why, and what to do. */
@@ -218,7 +218,7 @@ class StartTest {
         cutTheGroupOf("lamp").forEach(n -> n.host.crash());
 
         assertThat(cluster.refusal(lamp)).isEqualTo("the auction could not be started: all its nodes are confirmed dead; try again");
-        assertThat(cluster.state().availableItems()).extracting(i -> i.id()).contains("lamp");
+        assertThat(cluster.state().items().available()).extracting(i -> i.id()).contains("lamp");
     }
 
     @Test
@@ -230,7 +230,7 @@ class StartTest {
         cluster.await("the start is answered, too", lamp::isDone, 100);
 
         assertThat(cluster.refusal(lamp)).isEqualTo("the auction could not be started: released by the operator; try again");
-        assertThat(cluster.inm().node.desk().isBusy()).as("nothing is under way").isFalse();
+        assertThat(cluster.inm().node.auctionManager().isBusy()).as("nothing is under way").isFalse();
     }
 
     /** The INM has let its nodes elect, and hears nothing of it yet: what they sell would be sold again. */
@@ -364,7 +364,7 @@ class StartTest {
 
     /** Nobody gets a hint: the INM takes them for idle. */
     private void powerOffTwoAcceptorsOfTheNextAuction() {
-        List<Uid> next = cluster.state().idleNodes().stream().limit(AuctionGroup.MEMBERS).map(NodeRef::uid).sorted().limit(2).toList();
+        List<Uid> next = cluster.state().duties().idleNodes().stream().limit(AuctionGroup.MEMBERS).map(NodeRef::uid).sorted().limit(2).toList();
         cluster.nodes.stream().filter(n -> next.contains(n.uid())).forEach(n -> n.host.powerOff());
     }
 
@@ -377,15 +377,15 @@ class StartTest {
             ring.group().reconfigure(ring.group().committedConfiguration().acceptors(), ViewPayload.write(view));
             long place = 0;
             for (int i = 0; place >= 0; i++) {
-                place = ring.group().propose(new RingCommand.Freed("unknown-" + i).toBytes(), 0); // An equal proposal would be ignored.
+                place = ring.group().propose(new DirectoryCommand.Freed("unknown-" + i).toBytes(), 0); // An equal proposal would be ignored.
             }
         });
     }
 
     /** Nobody of the item's auction reaches another one of it; all reach the INM. */
     private List<Running> cutTheGroupOf(String itemId) {
-        cluster.await("it is claimed", () -> cluster.state().auctionsRunning().stream().anyMatch(a -> a.itemId().equals(itemId)), 5_000);
-        List<NodeRef> members = cluster.state().auctionsRunning().stream().filter(a -> a.itemId().equals(itemId)).findFirst().orElseThrow().group().members();
+        cluster.await("it is claimed", () -> cluster.state().directory().auctionsRunning().stream().anyMatch(a -> a.itemId().equals(itemId)), 5_000);
+        List<NodeRef> members = cluster.state().directory().auctionsRunning().stream().filter(a -> a.itemId().equals(itemId)).findFirst().orElseThrow().group().members();
         List<Running> group = cluster.nodes.stream().filter(n -> members.stream().anyMatch(m -> m.uid().equals(n.uid()))).toList();
         for (Running one : group) {
             group.stream().filter(n -> n != one).forEach(other -> cluster.net.cut(one.host, other.host));

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
-import org.gavel.node.server.state.AuctionStage;
-import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.host.simulation.SimulatedHost;
@@ -57,7 +57,7 @@ class StrayMessagesTest {
         forge(inm, new Message.AssignReply(LAMP, true, "", 7));
 
         assertThat(entry()).as("the ring's word on the auction").isEqualTo(before);
-        assertThat(inm.node.desk().strays().count()).isEqualTo(4);
+        assertThat(inm.node.auctionManager().strays().count()).isEqualTo(4);
         assertThat(cluster.isWhole(LAMP)).isTrue();
     }
 
@@ -82,14 +82,14 @@ class StrayMessagesTest {
         Running inm = cluster.inm();
         NodeRef follower = cluster.followers(LAMP).get(0).node.self();
         inm.host.execute(() -> {
-            inm.node.desk().onFinished(follower, new Message.Finished(LAMP, soldTo("follower")));
-            inm.node.desk().onActiveReport(follower, report(follower, before.group().epoch()));
-            inm.node.desk().onNeedMember(follower, new Message.NeedMember(LAMP, before.group().epoch(), List.of(follower.uid()), List.of()));
+            inm.node.auctionManager().settlement().onFinished(follower, new Message.Finished(LAMP, soldTo("follower")));
+            inm.node.auctionManager().onActiveReport(follower, report(follower, before.group().epoch()));
+            inm.node.auctionManager().onNeedMember(follower, new Message.NeedMember(LAMP, before.group().epoch(), List.of(follower.uid()), List.of()));
         });
         cluster.run(1_000);
 
         assertThat(entry()).isEqualTo(before);
-        assertThat(inm.node.desk().strays().count()).isEqualTo(3);
+        assertThat(inm.node.auctionManager().strays().count()).isEqualTo(3);
     }
 
     @Test
@@ -100,17 +100,17 @@ class StrayMessagesTest {
         cluster.await("another leads, and the ring knows", () -> cluster.active(LAMP) != null && entry().group().epoch() > before.group().epoch(), 20_000);
         cluster.run(3_000);
         DirectoryEntry now = entry();
-        long strays = inm.node.desk().strays().count();
+        long strays = inm.node.auctionManager().strays().count();
         inm.host.execute(() -> {
-            inm.node.desk().onActiveReport(old.node.self(), report(old.node.self(), before.group().epoch()));
-            inm.node.desk().onFinished(old.node.self(), new Message.Finished(LAMP, soldTo("old")));
-            inm.node.desk().onNeedMember(old.node.self(), new Message.NeedMember(LAMP, before.group().epoch(), List.of(old.uid()), List.of()));
+            inm.node.auctionManager().onActiveReport(old.node.self(), report(old.node.self(), before.group().epoch()));
+            inm.node.auctionManager().settlement().onFinished(old.node.self(), new Message.Finished(LAMP, soldTo("old")));
+            inm.node.auctionManager().onNeedMember(old.node.self(), new Message.NeedMember(LAMP, before.group().epoch(), List.of(old.uid()), List.of()));
         });
         cluster.run(1_000);
 
         assertThat(entry()).isEqualTo(now);
-        assertThat(inm.node.desk().report(LAMP).active()).isEqualTo(cluster.active(LAMP).node.self());
-        assertThat(inm.node.desk().strays().count() - strays).isEqualTo(3);
+        assertThat(inm.node.auctionManager().reports().newest(LAMP).active()).isEqualTo(cluster.active(LAMP).node.self());
+        assertThat(inm.node.auctionManager().strays().count() - strays).isEqualTo(3);
     }
 
     @Test
@@ -161,7 +161,7 @@ class StrayMessagesTest {
     // ---------------------------------------------------------------- vocabulary
 
     private DirectoryEntry entry() {
-        DirectoryEntry entry = cluster.inm().node.ring().state().auction(LAMP).orElseThrow();
+        DirectoryEntry entry = cluster.inm().node.ring().state().directory().auction(LAMP).orElseThrow();
         assertThat(entry.stage()).isEqualTo(AuctionStage.RUNNING);
         return entry;
     }

@@ -13,8 +13,8 @@ import org.gavel.node.server.NodeInspection;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.replication.GroupStatus;
 import org.gavel.node.server.replication.ReplicatedGroup;
-import org.gavel.node.server.state.AuctionStage;
-import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.host.udp.UdpCounters;
 import org.gavel.protocol.link.LinkCounters;
@@ -31,7 +31,7 @@ final class NodeSample {
         NodeSample sample = new NodeSample();
         sample.ring(node);
         sample.replicas(node);
-        if (node.isManager() && node.ringState().external().isUsed()) {
+        if (node.isManager() && node.ringState().items().external().isUsed()) {
             node.catalogue().status().ifPresent(sample::catalogue);
         }
         sample.network(node.linkCounters(), datagrams);
@@ -52,7 +52,7 @@ final class NodeSample {
         Map<String, Number> stages = new LinkedHashMap<>();
         Stream.of(AuctionStage.values()).forEach(stage -> stages.put(stage.word(), 0));
         if (node.isMember()) {
-            for (DirectoryEntry auction : node.ringState().auctions()) {
+            for (DirectoryEntry auction : node.ringState().directory().auctions()) {
                 stages.merge(auction.stage().word(), 1, (first, next) -> first.intValue() + next.intValue());
             }
         }

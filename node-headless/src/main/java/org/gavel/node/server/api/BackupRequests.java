@@ -14,6 +14,7 @@ import org.gavel.node.server.manager.StaffQueries;
 import org.gavel.node.server.membership.Membership;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.DirectoryState;
 import org.gavel.protocol.client.requests.BackupCalls;
 import org.gavel.protocol.client.requests.BackupStep;
 import org.gavel.protocol.host.BoundedCollections;
@@ -28,7 +29,7 @@ final class BackupRequests {
     private static final long COMMIT_CHECK_MS = 5;
 
     /** Two clients can save the largest event at once. */
-    private static final int COPIES_MAX = 2 * (1 + RingState.SHARED_AUCTIONS_MAX);
+    private static final int COPIES_MAX = 2 * (1 + DirectoryState.SHARED_AUCTIONS_MAX);
 
     /** A copy is dropped after its last piece, or after this time if its client has given up. */
     private static final long COPY_KEPT_MS = 120_000;
@@ -82,8 +83,8 @@ final class BackupRequests {
 
     private static BackupStep.Outline outline(RingState ring) {
         return new BackupStep.Outline(
-                ring.ledger().size(),
-                ring.auctionsRunning().stream()
+                ring.event().ledger().size(),
+                ring.directory().auctionsRunning().stream()
                         .map(auction -> auction.assignment().group())
                         .toList());
     }

@@ -12,8 +12,8 @@ import org.gavel.node.server.auction.MachineRisks;
 import org.gavel.node.server.catalogue.ItemPage;
 import org.gavel.node.server.context.MembershipPolicy;
 import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.auction.SaleTerms;
@@ -106,14 +106,14 @@ final class ClusterReporter {
                 operatorCommands(),
                 null,
                 machineRisks(),
-                current.desk().catalogueStatus().orElse(null),
+                current.auctionManager().catalogueStatus().orElse(null),
                 quorums(),
                 doubt(),
                 current.ring().state().founded() ? null : context.settings().founders()));
     }
 
     private NodeInfo describe(NodeRef member, String name, boolean isMissing) {
-        DirectoryEntry auction = current.ring().state().auctionOf(member.uid()).orElse(null);
+        DirectoryEntry auction = current.ring().state().duties().auctionOf(member.uid()).orElse(null);
         return new NodeInfo(
                 member.uid().toString(),
                 name,
@@ -131,7 +131,7 @@ final class ClusterReporter {
 
     private Quorums quorums() {
         List<GroupVerdict> groups = new ArrayList<>();
-        current.ring().state().auctionsRunning().stream()
+        current.ring().state().directory().auctionsRunning().stream()
                 .filter(auction -> !replicas.withReportedResult(auction).stage().isOver())
                 .map(this::verdict)
                 .forEach(groups::add);
@@ -149,7 +149,7 @@ final class ClusterReporter {
         }
         groups.add(0, new GroupVerdict("", GroupState.SERVING));
         Map<String, List<String>> acceptors = new LinkedHashMap<>();
-        for (DirectoryEntry auction : current.ring().state().auctionsRunning()) {
+        for (DirectoryEntry auction : current.ring().state().directory().auctionsRunning()) {
             Message.ActiveReport report = replicas.auctioneerReport(auction);
             if (isServing(auction)
                     && AuctionStatus.of(report.state()) == AuctionStatus.RUNNING
@@ -165,7 +165,7 @@ final class ClusterReporter {
                 true,
                 current.manager().otherRings().splitNotice() != null,
                 acceptors,
-                current.desk().staffing().isSettled(),
+                current.auctionManager().staffing().isSettled(),
                 false,
                 groups,
                 health.keptDown().all());
@@ -227,7 +227,7 @@ final class ClusterReporter {
         List<NodeRef> reachable =
                 current.view().nodes().stream().filter(health::isPresent).toList();
         List<MachineRisks.Auction> auctions = new ArrayList<>();
-        for (DirectoryEntry auction : state.auctionsRunning()) {
+        for (DirectoryEntry auction : state.directory().auctionsRunning()) {
             Message.ActiveReport report = replicas.auctioneerReport(auction);
             if (report != null) {
                 auctions.add(new MachineRisks.Auction(
@@ -236,11 +236,11 @@ final class ClusterReporter {
                                 .filter(node -> auction.group().contains(node.uid()))
                                 .toList(),
                         reachableAcceptors(report),
-                        current.desk().staffing().acceptorsWanted()));
+                        current.auctionManager().staffing().acceptorsWanted()));
             }
         }
         List<NodeRef> idle =
-                state.availableNodes().stream().filter(health::isReachable).toList();
+                state.duties().availableNodes().stream().filter(health::isReachable).toList();
         List<MachineId> lost = lostMachines.find(reachable);
         return new MachineRisks(
                         context::machineOf,
@@ -253,7 +253,7 @@ final class ClusterReporter {
     }
 
     private List<ClusterStatus.Word> operatorCommands() {
-        List<ClusterStatus.Word> commands = current.ring().state().operators().all().stream()
+        List<ClusterStatus.Word> commands = current.ring().state().access().operators().all().stream()
                 .map(w -> new ClusterStatus.Word(w.atMs(), w.operator(), w.text()))
                 .toList();
         return commands.isEmpty() ? null : commands;
@@ -288,12 +288,12 @@ final class ClusterReporter {
 
     /** A manager keeps the last report of an auctioneer, even if that node has restarted as a follower since. */
     private boolean isCurrent(DirectoryEntry auction) {
-        return !current.isManager() || current.desk().hasRecentReport(auction.auctionId());
+        return !current.isManager() || current.auctionManager().reports().hasRecent(auction.auctionId());
     }
 
     List<AuctionInfo> auctions(boolean includeFinished) {
         List<AuctionInfo> infos = new ArrayList<>();
-        for (DirectoryEntry listed : current.ring().state().auctions()) {
+        for (DirectoryEntry listed : current.ring().state().directory().auctions()) {
             DirectoryEntry auction = replicas.withReportedResult(listed);
             if (includeFinished || !auction.stage().isOver()) {
                 infos.add(auction(auction));

@@ -1,6 +1,6 @@
 package org.gavel.node.server.api;
 
-import org.gavel.node.server.manager.AuctionDesk;
+import org.gavel.node.server.manager.AuctionManager;
 import org.gavel.node.server.membership.ManagerRole;
 import org.gavel.node.server.membership.Membership;
 import org.gavel.node.server.membership.RingGroup;
@@ -16,15 +16,15 @@ import org.gavel.protocol.ring.RingView;
  */
 public final class CurrentRing {
     private final RingParticipant<RingState> participant;
-    private AuctionDesk desk;
+    private AuctionManager auctionManager;
 
     public CurrentRing(RingParticipant<RingState> participant) {
         this.participant = participant;
     }
 
     /** Takes the manager's duties for a ring that this node enters. */
-    public void onEntered(AuctionDesk itsDesk) {
-        desk = itsDesk;
+    public void onEntered(AuctionManager duties) {
+        auctionManager = duties;
     }
 
     public Membership membership() {
@@ -42,8 +42,8 @@ public final class CurrentRing {
     }
 
     /** Returns the manager's auction duties, or null while this node has no ring. */
-    public AuctionDesk desk() {
-        return ring() == null ? null : desk;
+    public AuctionManager auctionManager() {
+        return ring() == null ? null : auctionManager;
     }
 
     /** Returns the installed view, or null if there is none. */

@@ -10,8 +10,8 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.replication.SnapshotImage;
-import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.Watchers;
@@ -76,7 +76,7 @@ public final class DiskEraser {
 
     private static boolean isBusy(RingGroup<RingState> ring, AuctionGroup auction) {
         return ring.state()
-                .auctionOfGroup(auction.number())
+                .directory().auctionOfGroup(auction.number())
                 .filter(DirectoryEntry::isBusy)
                 .isPresent();
     }

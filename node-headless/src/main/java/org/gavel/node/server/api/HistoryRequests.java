@@ -14,10 +14,10 @@ import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.node.server.replication.ReplicatedGroup;
-import org.gavel.node.server.state.AuctionStage;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.BidHistory;
 import org.gavel.protocol.auction.HistoryLine;
@@ -87,7 +87,7 @@ final class HistoryRequests {
         if (current.ring() != null
                 && current.ring()
                         .state()
-                        .people()
+                        .access().people()
                         .isOwnedByOther(id, context.links().keyOf(client.peer()))) {
             throw new IllegalArgumentException("this bidder ID belongs to someone on another machine");
         }
@@ -96,7 +96,7 @@ final class HistoryRequests {
     private DirectoryEntry entry(String auctionId) {
         return current.ring()
                 .state()
-                .auction(auctionId)
+                .directory().auction(auctionId)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "there is no auction '" + auctionId + "'; 'list' shows the auctions"));
     }
@@ -104,11 +104,11 @@ final class HistoryRequests {
     /** The client repeats its request until the ring has the result, and then the attempt. */
     private Optional<JsonObject> addLate(LateBid bid, NodeRef client) {
         requireOwner(bid.bidder().id(), client);
-        boolean isDue = current.ring().state().histories().lacks(bid);
+        boolean isDue = current.ring().state().directory().histories().lacks(bid);
         if (isDue) {
             current.ring()
                     .group()
-                    .propose(bid, new RingCommand.Late(bid, context.host().wallClockMs()).toBytes(), 0);
+                    .propose(bid, new DirectoryCommand.Late(bid, context.host().wallClockMs()).toBytes(), 0);
         }
         return !isDue && entry(bid.auctionId()).stage().isOver() ? Optional.of(new JsonObject()) : Optional.empty();
     }
@@ -131,7 +131,7 @@ final class HistoryRequests {
             throw new IllegalArgumentException(auction.auctionId()
                     + " was cancelled, so its bids are only in the logs of its nodes; 'log print' shows those");
         }
-        BidHistory history = current.ring().state().histories().of(auction);
+        BidHistory history = current.ring().state().directory().histories().of(auction);
         return answer(
                 question,
                 client,
@@ -152,7 +152,7 @@ final class HistoryRequests {
                 && current.ring() != null
                 && current.ring()
                         .state()
-                        .auctionOfGroup(auction.number())
+                        .directory().auctionOfGroup(auction.number())
                         .filter(entry -> entry.stage().isOver())
                         .isPresent();
         if (auction == null || isArchived || auction.machine().state().terms() == null) {
@@ -190,8 +190,8 @@ final class HistoryRequests {
         RingState ring = current.ring() == null ? null : current.ring().state();
         return operators.exist()
                 ? operators.mayOperate(context.links().keyOf(client.peer()))
-                        || ring != null && ring.checkoutDesk().isClerk(asker)
-                : ring != null && ring.web().event().isEvent();
+                        || ring != null && ring.event().checkoutDesk().isClerk(asker)
+                : ring != null && ring.event().profile().isEvent();
     }
 
     /** Outside the ring, a node cannot tell who serves phones. It then answers, just as it takes relayed bids. */
@@ -200,7 +200,7 @@ final class HistoryRequests {
         return !context.host().isSealed()
                 || key.equals(context.host().operators().ownKey())
                 || current.ring() == null
-                || current.ring().state().web().isWebNode(key);
+                || current.ring().state().event().web().isWebNode(key);
     }
 
     private JsonObject answer(JsonFields question, NodeRef client, Uid asker, Found found) throws MalformedException {
@@ -228,7 +228,7 @@ final class HistoryRequests {
         String auctionId = page.query().auctionId();
         List<LedgerEntry> entries = current.ring() == null
                 ? List.of()
-                : current.ring().state().ledger().all();
+                : current.ring().state().event().ledger().all();
         Function<String, List<HistoryLine>> linesOfLot = lot -> found.history
                 .page(
                         HistoryQuery.of(auctionId, lot).limitedTo(HistoryQuery.LIMIT_MAX),

@@ -36,7 +36,7 @@ final class ItemRequests {
     }
 
     void onChange(RequestKind kind, NodeRef client, Message.Request request) {
-        if (!current.ring().state().founded() || !current.ring().state().hasCatalogue()) {
+        if (!current.ring().state().founded() || !current.ring().state().items().hasCatalogue()) {
             reply(
                     client,
                     request,
@@ -61,7 +61,7 @@ final class ItemRequests {
     }
 
     private CompletableFuture<?> change(RequestKind kind, Author author, JsonFields in) throws MalformedException {
-        Catalogue catalogue = current.desk().catalogue();
+        Catalogue catalogue = current.auctionManager().catalogue();
         return switch (kind) {
             case ITEM_ADD -> catalogue.add(author, NewItem.fromJson(in)).thenApply(id -> Map.of("id", id));
             case ITEM_EDIT -> catalogue.edit(author, itemId(in), ItemEdit.fromJson(in));

@@ -4,9 +4,10 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import java.util.List;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.LedgerEntries;
+import org.gavel.node.server.manager.RequestArguments;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.node.server.state.event.LedgerEntries;
 import org.gavel.protocol.client.requests.LedgerPage;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.web.EventField;
@@ -29,7 +30,7 @@ final class LedgerPages {
     String answer(Message.Request request) {
         RingState state = current.ring().state();
         ViewId view = state.view().id();
-        LedgerEntries ledger = state.ledger();
+        LedgerEntries ledger = state.event().ledger();
         LedgerPage.Position known = RequestArguments.ledgerPosition(request);
         int after = isReusable(known, view, ledger, state.erasure()) ? known.entries() : 0;
         List<JsonObject> entries = ledger.page(after);
@@ -44,15 +45,15 @@ final class LedgerPages {
                                 view.foundation(), view.epoch(), end, ledger.requestOf(end), state.erasure()),
                 more,
                 more ? List.of() : reporter.auctions(true),
-                state.auctions().stream()
+                state.directory().auctions().stream()
                         .filter(DirectoryEntry::lacksLots)
                         .map(DirectoryEntry::auctionId)
                         .toList(),
-                state.auctionsForgotten(),
-                state.web().hasGuests(),
+                state.directory().auctionsForgotten(),
+                state.event().web().hasGuests(),
                 health.ledgerDoubt(),
                 health.isElecting(),
-                state.web().event().fields().get(EventField.CURRENCY)));
+                state.event().profile().fields().get(EventField.CURRENCY)));
     }
 
     /**

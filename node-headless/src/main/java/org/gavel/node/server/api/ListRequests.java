@@ -9,7 +9,7 @@ import org.gavel.node.server.catalogue.Catalogue;
 import org.gavel.node.server.catalogue.CatalogueException;
 import org.gavel.node.server.catalogue.ItemPage;
 import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.manager.AuctionDesk;
+import org.gavel.node.server.manager.AuctionManager;
 import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.ItemCalls;
@@ -45,7 +45,7 @@ final class ListRequests {
 
     /** A large catalogue takes time to replicate. Until it is committed the items are unknown, and clients retry. */
     void onList(NodeRef client, Message.Request request) {
-        if (current.isManager() && !current.ring().state().hasCatalogue()) {
+        if (current.isManager() && !current.ring().state().items().hasCatalogue()) {
             reply(client, request, ReplyCode.NOT_MANAGER, "the catalogue is still being replicated");
         } else if (!searching.contains(request.requestId())) {
             search(client, request, query(request));
@@ -53,13 +53,13 @@ final class ListRequests {
     }
 
     private void search(NodeRef client, Message.Request request, ItemQuery query) {
-        AuctionDesk desk = current.desk();
-        Catalogue catalogue = desk.catalogue();
+        AuctionManager auctionManager = current.auctionManager();
+        Catalogue catalogue = auctionManager.catalogue();
         CompletableFuture<ItemPage> search = withTimeout(catalogue.search(query));
         searching.add(request.requestId());
         search.whenComplete((page, failure) -> {
             searching.remove(request.requestId());
-            if (current.view() == null || current.desk() != desk) {
+            if (current.view() == null || current.auctionManager() != auctionManager) {
                 return; // This node has left the ring, and the client will ask another.
             }
             if (failure != null) {

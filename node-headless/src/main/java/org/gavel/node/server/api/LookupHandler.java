@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeRef;
@@ -103,7 +103,7 @@ public final class LookupHandler {
     }
 
     private Location locateInDirectory(String auctionId) {
-        DirectoryEntry auction = current.ring().state().auction(auctionId).orElse(null);
+        DirectoryEntry auction = current.ring().state().directory().auction(auctionId).orElse(null);
         if (auction == null) {
             // Without a quorum, this side of a partition cannot know what the other side has started.
             return new Location(
@@ -203,7 +203,7 @@ public final class LookupHandler {
         if (auction.auctioneer() == null || current.ring() == null) {
             return servers;
         }
-        Stream<NodeRef> listed = current.ring().state().auction(lookup.auctionId()).stream()
+        Stream<NodeRef> listed = current.ring().state().directory().auction(lookup.auctionId()).stream()
                 .flatMap(entry -> entry.group().members().stream())
                 .filter(member -> current.ring().isMember(member.peer()) && health.isReachable(member));
         // The auctioneer's own list is right even while the ring cannot record changes.
@@ -273,7 +273,7 @@ public final class LookupHandler {
                 && current.ring() != null
                 && current.ring()
                         .state()
-                        .auction(local.auctionId())
+                        .directory().auction(local.auctionId())
                         .map(auction -> auction.group().activeNode())
                         .filter(listed -> !listed.sameStart(local.auctioneer()))
                         .isPresent();

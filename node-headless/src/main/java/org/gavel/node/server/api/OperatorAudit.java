@@ -3,9 +3,10 @@ package org.gavel.node.server.api;
 import java.util.Map;
 import java.util.Optional;
 import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.state.OperatorLog;
-import org.gavel.node.server.state.OperatorLog.Command;
-import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.manager.RequestArguments;
+import org.gavel.node.server.state.access.AccessCommand;
+import org.gavel.node.server.state.access.OperatorLog;
+import org.gavel.node.server.state.access.OperatorLog.Command;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -45,7 +46,7 @@ public final class OperatorAudit {
     private void record(long request, String operator, Uid subject, String text) {
         Command command = new Command(request, context.host().wallClockMs(), operator, text);
         if (pending.containsKey(request)
-                || current.ring() != null && current.ring().state().operators().has(command)) {
+                || current.ring() != null && current.ring().state().access().operators().has(command)) {
             return; // The reply was lost, and the operator's client is retrying.
         }
         context.trace(
@@ -61,7 +62,7 @@ public final class OperatorAudit {
     /** Proposes the pending commands again at every heartbeat, because a crashed manager's entry may be lost. */
     public void beat() {
         if (current.ring() != null && !pending.isEmpty()) {
-            OperatorLog log = current.ring().state().operators();
+            OperatorLog log = current.ring().state().access().operators();
             pending.values().removeIf(log::has);
             proposePending();
         }
@@ -70,7 +71,7 @@ public final class OperatorAudit {
     private void proposePending() {
         if (current.isManager()) {
             pending.values()
-                    .forEach(command -> current.ring().group().propose(new RingCommand.Said(command).toBytes(), 0));
+                    .forEach(command -> current.ring().group().propose(new AccessCommand.Said(command).toBytes(), 0));
         }
     }
 

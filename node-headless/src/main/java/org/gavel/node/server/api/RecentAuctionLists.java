@@ -4,9 +4,9 @@ import com.google.gson.Gson;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import org.gavel.node.server.state.AuctionStage;
-import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.RecentAuctions;
 
@@ -19,7 +19,7 @@ final class RecentAuctionLists {
     /** The directory holds the auctions that are over in the order of their ends. */
     static String answer(RingState state, ClusterReporter reporter) {
         Deque<AuctionInfo> recent = new ArrayDeque<>();
-        List<DirectoryEntry> all = state.auctions();
+        List<DirectoryEntry> all = state.directory().auctions();
         int sales = 0;
         int singles = 0;
         for (int i = all.size() - 1; i >= 0; i--) {

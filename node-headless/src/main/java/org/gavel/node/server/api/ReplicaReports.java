@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.state.AuctionStage;
-import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -130,7 +130,7 @@ public final class ReplicaReports {
     private boolean isSettled(AuctionGroup auction) {
         return current.ring()
                 .state()
-                .auction(auction.auctionId())
+                .directory().auction(auction.auctionId())
                 .filter(entry -> entry.stage().isOver())
                 .isPresent();
     }
@@ -160,7 +160,7 @@ public final class ReplicaReports {
     /** Returns the auctioneer's latest report to the manager or the read-only responder, or null if there is none. */
     Message.ActiveReport auctioneerReport(DirectoryEntry auction) {
         if (current.isManager()) {
-            return current.desk().report(auction.auctionId());
+            return current.auctionManager().reports().newest(auction.auctionId());
         }
         return reports(auction)
                 .filter(report -> report.group.state() == GroupReport.State.SERVING
@@ -241,7 +241,7 @@ public final class ReplicaReports {
 
     /** Returns true if the auction lacks a quorum, and this node has not reported that it still leads it. */
     boolean isWaitingWithout(DirectoryEntry auction, NodeRef node) {
-        boolean isReporting = current.isManager() && current.desk().hasRecentReport(auction.auctionId());
+        boolean isReporting = current.isManager() && current.auctionManager().reports().hasRecent(auction.auctionId());
         return !isReporting
                 && pauseOf(auction)
                         .filter(pause -> pause.account().state() == GroupState.PAUSED
@@ -279,7 +279,7 @@ public final class ReplicaReports {
             // Every member is listed, whether or not it has a replica.
             return (own == null || own.group().configurations().isEmpty())
                     && auction.stage() == AuctionStage.RUNNING
-                    && !current.desk().hasRecentReport(auction.auctionId());
+                    && !current.auctionManager().reports().hasRecent(auction.auctionId());
         }
         // One member cannot elect, and it would have reported if it had a log.
         List<NodeRef> inReach =

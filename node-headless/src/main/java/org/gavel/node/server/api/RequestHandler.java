@@ -8,8 +8,8 @@ import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.manager.ReplyCode;
+import org.gavel.node.server.manager.RequestArguments;
 import org.gavel.node.server.manager.StaffQueries;
-import org.gavel.node.server.manager.StartArguments;
 import org.gavel.protocol.client.requests.ReplicaState;
 import org.gavel.protocol.client.requests.SurvivorReport;
 import org.gavel.protocol.identity.NodeRef;
@@ -91,8 +91,8 @@ public final class RequestHandler {
         if (!isResponsibleFor(kind)) {
             return;
         }
-        if (kind == RequestKind.PADDLE && current.desk().ledger().giveAllottedPaddle(client, request)) {
-            return; // A paddle never changes, so looking it up needs no quorum.
+        if (current.auctionManager() != null && current.auctionManager().requests().answerWithoutQuorum(kind, client, request)) {
+            return;
         }
         // Forgetting a dead node is how an operator restores a quorum, so it must work without one.
         if (!hasQuorum && !kind.isQuery() && kind != RequestKind.FORGET) {
@@ -127,32 +127,11 @@ public final class RequestHandler {
                         request,
                         ReplyCode.OK,
                         RecentAuctionLists.answer(current.ring().state(), reporter));
-            case START -> start(client, request);
             case FORGET -> forget(client, request);
-            case RELEASE -> release(client, request);
-            case RECOVER -> recover(client, request);
-            case NAME ->
-                current.desk()
-                        .names()
-                        .onUse(client, request.requestId(), request.client(), RequestArguments.field(request, "name"));
-            case MOVE_NAME ->
-                current.desk().names().onMove(client, request.requestId(), RequestArguments.field(request, "name"));
             case LEDGER -> reply(client, request, ReplyCode.OK, ledgerPages.answer(request));
-            case RECORD -> current.desk().ledger().onRecord(client, request);
-            case DESK -> current.desk().ledger().onDesk(client, request);
-            case RESERVE -> current.desk().ledger().onReserve(client, request);
-            case PADDLE -> current.desk().ledger().onPaddle(client, request);
-            case ERASE_NAMES -> current.desk().ledger().onErase(client, request);
-            case CHECK_IN -> current.desk().web().onCheckIn(client, request);
-            case SIGN_IN -> current.desk().web().onSignIn(client, request);
-            case OWN_CODE -> current.desk().web().onOwnCode(client, request);
             case CONTACTS -> reply(client, request, ReplyCode.OK, staffQueries().contacts(client, request));
             case SHORT_CODES ->
                 reply(client, request, ReplyCode.OK, staffQueries().shortCodes(client, request));
-            case ADD_TOKENS, ISSUE_CODES, SET_CONTACTS, BLOCK, SIGN_OUT, PICTURES, EVENT ->
-                current.desk().web().onChange(client, request);
-            case WEB_ADDRESS -> current.desk().web().onAnnounce(client, request);
-            case NO_WEB_ADDRESS -> current.desk().web().onWithdraw(client, request);
             case WEB ->
                 webPages.answer(request, answersForRing())
                         .ifPresent(page -> reply(client, request, ReplyCode.OK, page));
@@ -163,8 +142,7 @@ public final class RequestHandler {
                 context.links().send(client, Links.NODE_GROUP, histories.answer(kind, client, request));
             case LOG_PAGE -> reply(client, request, ReplyCode.OK, logPage(request));
             case BACKUP -> backups.onRequest(client, request);
-            case CENSUS, CONTINUE, HANDOVER, UNKNOWN ->
-                reply(client, request, ReplyCode.REFUSED, "unknown request '" + request.kind() + "'");
+            default -> current.auctionManager().requests().onRequest(kind, client, request);
         }
     }
 
@@ -200,7 +178,7 @@ public final class RequestHandler {
     private SurvivorReport survivorReport() {
         Map<String, Long> recordedEpochs = new TreeMap<>();
         if (current.ring() != null) {
-            current.ring().state().auctions().stream()
+            current.ring().state().directory().auctions().stream()
                     .filter(auction -> !auction.freed())
                     .forEach(auction -> recordedEpochs.put(
                             auction.auctionId(), auction.group().epoch()));
@@ -210,25 +188,6 @@ public final class RequestHandler {
                         .flatMap(auction -> auction.summary(health::isReachable).stream())
                         .toList(),
                 recordedEpochs);
-    }
-
-    private void recover(NodeRef client, Message.Request request) {
-        current.desk()
-                .recoveries()
-                .onRecover(
-                        client,
-                        request.requestId(),
-                        RequestArguments.field(request, "auctionId"),
-                        RequestArguments.node(request),
-                        Long.parseLong(RequestArguments.field(request, "epoch")));
-    }
-
-    private void start(NodeRef client, Message.Request request) {
-        if (current.desk().staffing().isDraining()) {
-            reply(client, request, ReplyCode.NOT_MANAGER, "this manager is stepping down");
-        } else {
-            current.desk().starts().onStart(client, request, StartArguments.parse(request.argument()));
-        }
     }
 
     /** Permanently removes a dead node, so that it counts towards no quorum (protocol.md sections 5 and 8). */
@@ -256,16 +215,10 @@ public final class RequestHandler {
     }
 
     private Optional<NodeRef> findInAuctions(PeerId target) {
-        return current.ring().state().auctions().stream()
+        return current.ring().state().directory().auctions().stream()
                 .flatMap(auction -> auction.group().members().stream())
                 .filter(member -> member.peer().equals(target))
                 .findFirst();
-    }
-
-    private void release(NodeRef client, Message.Request request) {
-        String itemId = RequestArguments.field(request, "itemId");
-        StartArguments.checkItemId(itemId);
-        current.desk().onRelease(client, request.requestId(), itemId);
     }
 
     private void reply(NodeRef client, Message.Request request, ReplyCode code, String body) {

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.gavel.node.server.membership.ViewPayload;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.ReplicatedGroup;
-import org.gavel.node.server.state.RingOutcome;
+import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;

@@ -147,7 +147,7 @@ public final class RingHealth {
         String atStart = context.settings().eventTitle();
         return atStart == null || current.ring() == null
                 ? atStart
-                : ClusterListing.asTitle(current.ring().state().ledger().title())
+                : ClusterListing.asTitle(current.ring().state().event().ledger().title())
                         .orElse(atStart);
     }
 

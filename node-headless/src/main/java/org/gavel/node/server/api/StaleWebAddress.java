@@ -27,7 +27,7 @@ public final class StaleWebAddress {
         NodeRef self = context.self();
         if (control.servesPhones()
                 || current.ring() == null
-                || !current.ring().state().web().hasAddress(self.peer())
+                || !current.ring().state().event().web().hasAddress(self.peer())
                 || current.leader() == null) {
             return;
         }

@@ -46,7 +46,7 @@ final class WebPages {
             }
             DirectoryPage.Position from =
                     mayBeRolledBack && isFromLostGeneration(known) ? DirectoryPage.Position.START : known;
-            return Optional.of(current.ring().state().webPage(from).toJson().toString());
+            return Optional.of(current.ring().state().event().webPage(from).toJson().toString());
         } catch (MalformedException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
@@ -66,7 +66,7 @@ final class WebPages {
                 && (known.epoch() > epoch
                         || known.epoch() == view.epoch()
                                 && known.version()
-                                        > current.ring().state().web().version());
+                                        > current.ring().state().event().web().version());
     }
 
     /**

@@ -37,7 +37,7 @@ final class AccessControl {
         }
         RingState ring = node.lastKnownRingState();
         String key = context.links().keyOf(client.peer());
-        if (ring != null && ring.people().isOwnedByOther(submit.client(), key)) {
+        if (ring != null && ring.access().people().isOwnedByOther(submit.client(), key)) {
             return Optional.of("this bidder ID belongs to someone on another machine");
         }
         if (RelayedBid.isRelayed(submit.bytes(), 0)) {
@@ -61,7 +61,7 @@ final class AccessControl {
             boolean isSignature = machine.state().isSale()
                     && command.word() != null
                     && command.word().isClerks();
-            if (ring != null && !isSignature && ring.people().isOwnedByOther(command.name(), key)) {
+            if (ring != null && !isSignature && ring.access().people().isOwnedByOther(command.name(), key)) {
                 return Optional.of("the name '" + command.name() + "' belongs to someone on another machine");
             }
             return Optional.empty();
@@ -103,7 +103,7 @@ final class AccessControl {
      */
     private Message.Submit unlessRefused(Message.Submit submit, RingState ring) throws MalformedException {
         RelayedBid bid = RelayedBid.parse(submit.bytes());
-        Optional<WebGuest> guest = ring.web().guest(bid.guest());
+        Optional<WebGuest> guest = ring.event().web().guest(bid.guest());
         if (guest.filter(WebGuest::blocked).isPresent()) {
             return submit.withBytes(bid.refusal(ReasonCode.GUEST_BLOCKED));
         }
@@ -117,12 +117,12 @@ final class AccessControl {
      * otherwise take the paddle and the phone for two bidders, who could outbid each other.
      */
     private Message.Submit withHolder(Message.Submit submit, RingState ring) throws MalformedException {
-        if (!ring.web().hasGuests()) {
+        if (!ring.event().web().hasGuests()) {
             return submit;
         }
         AuctionCommand command = AuctionCommand.parse(submit.bytes());
         WebGuest guest = command.isForPaddle() && command.word().paddle() >= SaleWord.FIRST_OWN_PADDLE
-                ? ring.webGuest(command.word().paddle()).orElse(null)
+                ? ring.event().webGuest(command.word().paddle()).orElse(null)
                 : null;
         return guest == null || machine.state().participant(guest.uid()).isPresent()
                 ? submit

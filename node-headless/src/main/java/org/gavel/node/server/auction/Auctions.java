@@ -10,9 +10,9 @@ import org.gavel.node.server.context.StoredAuctions;
 import org.gavel.node.server.context.Strays;
 import org.gavel.node.server.membership.Membership;
 import org.gavel.node.server.replication.Configuration;
-import org.gavel.node.server.state.AuctionStage;
-import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.Item;
@@ -51,7 +51,7 @@ public final class Auctions {
 
         /** What the ring's log says of the auction as far as known here, or null. */
         default DirectoryEntry entry(String auctionId) {
-            return ringState() == null ? null : ringState().auction(auctionId).orElse(null);
+            return ringState() == null ? null : ringState().directory().auction(auctionId).orElse(null);
         }
 
         /** Returns true if the ring knows that the incarnation is dead, for example because a later one has joined. */
@@ -197,10 +197,10 @@ public final class Auctions {
      */
     private void takeUpMissedSales() {
         RingState state = listener.ringState();
-        if (state == null || !state.isUnited()) {
+        if (state == null || !state.duties().isUnited()) {
             return;
         }
-        for (DirectoryEntry sale : state.auctionsRunning()) {
+        for (DirectoryEntry sale : state.directory().auctionsRunning()) {
             long number = sale.assignment().group();
             List<Acceptor> first = sale.group().acceptors();
             if (!groups.containsKey(number) && !remembered.isFull() && mayHaveBeenMissed(sale)
@@ -275,7 +275,7 @@ public final class Auctions {
 
     private String refusal(Message.Assign assign) {
         RingState ring = listener.lastKnownRingState();
-        if (ring != null && ring.sharesNodes() ? remembered.isFull() : !groups.isEmpty()) {
+        if (ring != null && ring.duties().sharesNodes() ? remembered.isFull() : !groups.isEmpty()) {
             return "busy with " + current().auctionId();
         }
         if (assign.inmEpoch() < highestInmEpoch) {
@@ -321,7 +321,7 @@ public final class Auctions {
     /** Returns true if this node's replica of the ring's log has all that remains of the auction. */
     private boolean isResultKept(AuctionGroup group) {
         RingState state = listener.ringState();
-        return state != null && state.auctionOfGroup(group.number()).filter(a -> a.stage() == AuctionStage.FINISHED && !a.lacksLots()
+        return state != null && state.directory().auctionOfGroup(group.number()).filter(a -> a.stage() == AuctionStage.FINISHED && !a.lacksLots()
             && !group.predates(a.group().epoch())).isPresent();
     }
 
@@ -347,7 +347,7 @@ public final class Auctions {
             return;
         }
         for (AuctionGroup group : List.copyOf(groups.values())) {
-            DirectoryEntry auction = state.auction(group.auctionId()).orElse(null);
+            DirectoryEntry auction = state.directory().auction(group.auctionId()).orElse(null);
             if (auction != null && !auction.freed() && group.predates(auction.group().epoch())) {
                 followRecordedRecovery(group, auction.group());
                 continue;
@@ -357,7 +357,7 @@ public final class Auctions {
                 confirmed.put(group.number(), true);
                 if (auction != null && auction.stage() == AuctionStage.ELECTING) {
                     group.electFirst();
-                } else if (auction != null && auction.stage() == AuctionStage.RUNNING && state.isUnited() && !group.joinedLate()) {
+                } else if (auction != null && auction.stage() == AuctionStage.RUNNING && state.duties().isUnited() && !group.joinedLate()) {
                     group.electFirst(); // This voter may have missed the start, and the pre-vote protects any auctioneer.
                 }
             } else if (confirmed.get(group.number()) && !group.isLeading() && !mayCount(group, auction)) {

@@ -27,12 +27,12 @@ final class BlockedMaximums {
     void check() {
         RingState ring = ringState.get();
         boolean runs = replica.state().phase() == AuctionPhase.RUNNING && !replica.isPaused();
-        if (!runs || ring == null || !ring.web().hasGuests()) {
+        if (!runs || ring == null || !ring.event().web().hasGuests()) {
             return;
         }
         replica.state().maximumHolders().stream()
                 .filter(holder ->
-                        ring.web().guest(holder).filter(WebGuest::blocked).isPresent())
+                        ring.event().web().guest(holder).filter(WebGuest::blocked).isPresent())
                 .map(holder -> new EndMaximums(holder).toBytes())
                 .forEach(command ->
                         replica.log().propose(command, replica.clock().nowMs()));

@@ -2,7 +2,7 @@ package org.gavel.node.server.auction;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 

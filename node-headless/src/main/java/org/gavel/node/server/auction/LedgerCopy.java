@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.gavel.node.server.state.LedgerEntries;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.event.LedgerEntries;
 import org.gavel.protocol.auction.Amendments;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.ledger.Bidder;
@@ -55,8 +55,8 @@ final class LedgerCopy {
         List<Bidder> present = replica.state().participants().stream()
                 .map(one -> new Bidder(replica.auctionId(), one.uid(), one.paddle(), one.name()))
                 .toList();
-        if (ring.ledger() != ledger || ledger.size() != ledgerSize || !present.equals(bidders)) {
-            ledger = ring.ledger();
+        if (ring.event().ledger() != ledger || ledger.size() != ledgerSize || !present.equals(bidders)) {
+            ledger = ring.event().ledger();
             ledgerSize = ledger.size();
             bidders = present;
             wanted = ledger.amendmentsOf(replica.auctionId(), bidders);

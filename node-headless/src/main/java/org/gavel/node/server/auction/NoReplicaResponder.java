@@ -2,8 +2,8 @@ package org.gavel.node.server.auction;
 
 import java.util.List;
 import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
@@ -46,13 +46,13 @@ final class NoReplicaResponder {
     private void sendNoReplica(NodeRef member, long number) {
         if (context.policy().keepsSilentVoters()
                 && listener.ringState() != null
-                && listener.ringState().auctionOfGroup(number).isEmpty()) {
+                && listener.ringState().directory().auctionOfGroup(number).isEmpty()) {
             return; // The sale may have begun while this node was off, with a vote for it.
         }
         context.links().send(member, number, new Message.Over(ViewId.NONE, "this node has no replica of that auction"));
         DirectoryEntry auction = listener.ringState() == null
                 ? null
-                : listener.ringState().auctionOfGroup(number).orElse(null);
+                : listener.ringState().directory().auctionOfGroup(number).orElse(null);
         if (auction != null && auction.freed()) {
             context.links().send(member, number, new Message.Over(Retirement.finalView(number), "the auction is over"));
         } else if (auction != null && auction.group().activeNode() != null) {
@@ -82,7 +82,7 @@ final class NoReplicaResponder {
     private void detach(NodeRef client, long number, String name) {
         RingState state = listener.ringState();
         DirectoryEntry auction =
-                state == null ? null : state.auctionOfGroup(number).orElse(null);
+                state == null ? null : state.directory().auctionOfGroup(number).orElse(null);
         String auctionId = auction == null ? name : auction.auctionId();
         if (auction != null && auction.stage().isOver()) {
             context.links().send(client, number, DetachReason.FINISHED.message(auctionId, auction.fullResult()));

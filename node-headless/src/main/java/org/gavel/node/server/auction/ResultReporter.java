@@ -3,7 +3,7 @@ package org.gavel.node.server.auction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.Message;
 
@@ -77,7 +77,7 @@ final class ResultReporter {
     private Message.Finished finished() {
         if (report == null) {
             String result = replica.state().resultJson();
-            int resultBytes = new RingCommand.Settle(replica.auctionId(), result).toBytes().length;
+            int resultBytes = new DirectoryCommand.Settle(replica.auctionId(), result).toBytes().length;
             report = new Message.Finished(
                     replica.auctionId(),
                     result,

@@ -96,7 +96,7 @@ final class SaleVoters implements Staffing {
     }
 
     private boolean isVoter(NodeRef member) {
-        return node.ringState().web().event().isVoter(member.uid());
+        return node.ringState().event().profile().isVoter(member.uid());
     }
 
     @Override
@@ -126,7 +126,7 @@ final class SaleVoters implements Staffing {
 
     private boolean lacksVoter() {
         List<Uid> present = uids(wanted());
-        return node.ringState().voters().stream()
+        return node.ringState().event().voters().stream()
                 .anyMatch(voter ->
                         !present.contains(voter.uid()) && !context.health().isDead(voter));
     }
@@ -163,7 +163,7 @@ final class SaleVoters implements Staffing {
                 || !members(wanted).equals(GroupMembers.parse(committed.payload()));
         // No acceptor goes until most voters have the log, or the sale would depend on fewer computers than the event.
         boolean isEnough = wanted.containsAll(committed.acceptors())
-                || Quorum.isMajority(wanted.size(), node.ringState().voters().size());
+                || Quorum.isMajority(wanted.size(), node.ringState().event().voters().size());
         if (isChanged && isEnough) {
             log.callRoll(wanted, () -> {
                 if (knowsVoters() && wanted.equals(wanted())) {

@@ -8,11 +8,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.gavel.node.server.state.CatalogueItem;
-import org.gavel.node.server.state.ItemChange;
-import org.gavel.node.server.state.RingCommand;
-import org.gavel.node.server.state.RingOutcome;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.command.RingOutcome;
+import org.gavel.node.server.state.items.CatalogueItem;
+import org.gavel.node.server.state.items.ItemChange;
+import org.gavel.node.server.state.items.ItemCommand;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.ImportResult;
@@ -50,20 +51,20 @@ public final class BuiltInCatalogue implements Catalogue {
         }
         long after = query.after().isEmpty() ? 0 : Long.parseLong(query.after());
         RingState ring = state.get();
-        List<Item> found = ring.availableItems().stream()
-                .filter(item -> ring.positionOf(item.id()) > after && query.matches(item))
+        List<Item> found = ring.items().available().stream()
+                .filter(item -> ring.items().positionOf(item.id()) > after && query.matches(item))
                 .limit(query.limit() + 1L)
                 .toList();
         if (found.size() <= query.limit()) {
             return CompletableFuture.completedFuture(new ItemPage(found, null));
         }
-        long last = ring.positionOf(found.get(query.limit() - 1).id());
+        long last = ring.items().positionOf(found.get(query.limit() - 1).id());
         return CompletableFuture.completedFuture(new ItemPage(found.subList(0, query.limit()), Long.toString(last)));
     }
 
     @Override
     public CompletableFuture<Optional<Item>> find(String itemId) {
-        return CompletableFuture.completedFuture(state.get().item(itemId).map(CatalogueItem::item));
+        return CompletableFuture.completedFuture(state.get().items().item(itemId).map(CatalogueItem::item));
     }
 
     @Override
@@ -105,7 +106,7 @@ public final class BuiltInCatalogue implements Catalogue {
 
     /** Completes the call that waits for this committed command, if there is one. */
     public void onApplied(RingCommand command) {
-        if (command instanceof RingCommand.Stock change && waiting.containsKey(change.requestId())) {
+        if (command instanceof ItemCommand.Stock change && waiting.containsKey(change.requestId())) {
             complete(change.requestId(), waiting.remove(change.requestId()));
         }
     }
@@ -126,7 +127,7 @@ public final class BuiltInCatalogue implements Catalogue {
         }
         if (waiting.size() < WAITING_MAX) {
             waiting.put(requestId, answer);
-            if (log.test(new RingCommand.Stock(requestId, author.owner(), change))) {
+            if (log.test(new ItemCommand.Stock(requestId, author.owner(), change))) {
                 return answer;
             }
             waiting.remove(requestId);

@@ -10,10 +10,10 @@ import org.gavel.node.catalogue.store.ItemClaim;
 import org.gavel.node.catalogue.store.ItemStore;
 import org.gavel.node.catalogue.store.StoreException;
 import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.Obligation;
-import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.node.server.state.items.Obligation;
 import org.gavel.protocol.auction.Item;
 
 /**
@@ -60,7 +60,7 @@ public final class DatabaseClaims {
 
     /** Returns the releases of this item that the database may not have seen yet. */
     List<Obligation> openReleases(String itemId) {
-        return ring.state().external().obligations().stream()
+        return ring.state().items().external().obligations().stream()
                 .filter(o -> o.kind() == Obligation.Kind.RELEASE
                         && o.claim().itemId().equals(itemId))
                 .toList();
@@ -95,7 +95,7 @@ public final class DatabaseClaims {
     /** Returns true if the database has confirmed the auction's claim, or if its item is not from a database. */
     public boolean isConfirmed(DirectoryEntry auction) {
         Attempt attempt = attempts.get(auction.auctionId());
-        return ring.state().external().obligation(auction.auctionId()).isEmpty()
+        return ring.state().items().external().obligation(auction.auctionId()).isEmpty()
                 || attempt != null && attempt.confirmed;
     }
 
@@ -113,11 +113,11 @@ public final class DatabaseClaims {
         }
         attempt.inFlight = true;
         ItemClaim claim = ring.state()
-                .external()
+                .items().external()
                 .obligation(auction.auctionId())
                 .orElseThrow()
                 .claim();
-        Item item = ring.state().item(claim.itemId()).orElseThrow().item();
+        Item item = ring.state().items().item(claim.itemId()).orElseThrow().item();
         List<Obligation> releases = openReleases(claim.itemId());
         database.call(
                 store -> {
@@ -130,7 +130,7 @@ public final class DatabaseClaims {
                     if (attempt.confirmed) {
                         onConfirmed.run();
                     } else {
-                        ring.group().propose(new RingCommand.Lapse(claim.auctionId(), refusal).toBytes(), 0);
+                        ring.group().propose(new DirectoryCommand.Lapse(claim.auctionId(), refusal).toBytes(), 0);
                     }
                 },
                 reason -> {

@@ -10,10 +10,10 @@ import org.gavel.node.catalogue.store.ItemStore;
 import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.CatalogueItem;
-import org.gavel.node.server.state.ExternalItems;
-import org.gavel.node.server.state.Obligation;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.items.CatalogueItem;
+import org.gavel.node.server.state.items.ExternalItems;
+import org.gavel.node.server.state.items.Obligation;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.ImportResult;
@@ -60,7 +60,7 @@ public final class ExternalCatalogue implements Catalogue {
     }
 
     private ExternalItems state() {
-        return ring.state().external();
+        return ring.state().items().external();
     }
 
     /** Begins this node's term as the manager. */
@@ -113,7 +113,7 @@ public final class ExternalCatalogue implements Catalogue {
     }
 
     private Set<String> inUse() {
-        return ring.state().items().stream()
+        return ring.state().items().all().stream()
                 .map(CatalogueItem::item)
                 .map(Item::id)
                 .collect(Collectors.toUnmodifiableSet());
@@ -147,7 +147,7 @@ public final class ExternalCatalogue implements Catalogue {
 
     /** The ID is that of the existing item which changes, or empty. */
     private CompletableFuture<String> change(Author author, String itemId, StoreChanges.Change change) {
-        List<CatalogueItem> inUse = ring.state().items();
+        List<CatalogueItem> inUse = ring.state().items().all();
         List<Obligation> releases = claims.openReleases(itemId);
         return call(store -> {
                     DatabaseClaims.release(store, releases);
@@ -194,14 +194,14 @@ public final class ExternalCatalogue implements Catalogue {
     /** Returns a warning with a remedy if the node's {@code --catalogue} does not match its cluster. */
     public static Optional<String> mismatch(NodeContext context, StoreExecutor store, RingState cluster) {
         String name = context.self().name();
-        if (cluster.external().isUsed()) {
+        if (cluster.items().external().isUsed()) {
             return store != null
                     ? Optional.empty()
                     : Optional.of(
                             "this cluster sells the items of a database, but " + name + " was started without "
                                     + "--catalogue, so no auction can start while it is the manager; restart it with that option");
         }
-        return store == null || !cluster.hasCatalogue()
+        return store == null || !cluster.items().hasCatalogue()
                 ? Optional.empty()
                 : Optional.of("this cluster was founded with the built-in catalogue, so " + name
                         + " ignores --catalogue; start a new cluster to use the database");

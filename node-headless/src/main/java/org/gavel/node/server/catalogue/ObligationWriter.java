@@ -8,9 +8,9 @@ import java.util.Set;
 import org.gavel.node.catalogue.store.ItemStore;
 import org.gavel.node.catalogue.store.StoreException;
 import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.Obligation;
-import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.items.ItemCommand;
+import org.gavel.node.server.state.items.Obligation;
 import org.gavel.protocol.monitor.TraceKind;
 
 /**
@@ -44,9 +44,9 @@ final class ObligationWriter {
 
     /** Starts the obligations that have not been tried yet. */
     void writeNext() {
-        failures.keySet().removeIf(id -> ring.state().external().obligation(id).isEmpty());
+        failures.keySet().removeIf(id -> ring.state().items().external().obligation(id).isEmpty());
         List<Obligation> open =
-                database.problem().isEmpty() ? ring.state().external().obligations() : List.of();
+                database.problem().isEmpty() ? ring.state().items().external().obligations() : List.of();
         for (Obligation obligation : open) {
             String auctionId = obligation.claim().auctionId();
             if (obligation.kind() != Obligation.Kind.HOLD && inFlight.size() < IN_FLIGHT_MAX && tried.add(auctionId)) {
@@ -75,7 +75,7 @@ final class ObligationWriter {
             database.trace(
                     TraceKind.CATALOGUE_CONFLICT, "the database has another result for the item of " + auctionId);
         }
-        ring.group().propose(new RingCommand.Discharge(auctionId, conflict).toBytes(), 0);
+        ring.group().propose(new ItemCommand.Discharge(auctionId, conflict).toBytes(), 0);
         writeNext();
     }
 

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.RingCommand;
-import org.gavel.node.server.state.RingOutcome;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
 
@@ -45,7 +45,7 @@ final class Answers {
     boolean giveDecided(NodeRef client, long requestId) {
         Optional<RingOutcome> decided = ring.state().answerTo(name(requestId));
         ReplyCode refused = ring.state().founded() ? ReplyCode.of(ring.state().refusalCodeOf(name(requestId))) : ReplyCode.UNFOUNDED;
-        int entry = ring.state().ledger().numberOf(name(requestId));
+        int entry = ring.state().event().ledger().numberOf(name(requestId));
         String done = entry == 0 ? "{}" : "{\"entry\":" + entry + "}";
         decided.ifPresent(o -> give(client, requestId, o.accepted() ? ReplyCode.OK : refused, o.accepted() ? done : o.reason()));
         return decided.isPresent();

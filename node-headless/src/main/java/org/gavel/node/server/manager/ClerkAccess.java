@@ -3,9 +3,9 @@ package org.gavel.node.server.manager;
 import java.util.Optional;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.CheckoutDesk;
-import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.node.server.state.event.CheckoutDesk;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.DeskAdmission;
@@ -31,9 +31,9 @@ final class ClerkAccess {
      */
     Optional<String> refusal(NodeRef client, Uid author, String work) {
         Operators operators = context.host().operators();
-        CheckoutDesk desk = ring.state().checkoutDesk();
+        CheckoutDesk desk = ring.state().event().checkoutDesk();
         String key = keyOf(client);
-        if (ring.state().people().isOwnedByOther(author, key)) {
+        if (ring.state().access().people().isOwnedByOther(author, key)) {
             return Optional.of("this bidder ID belongs to someone on another machine");
         }
         if (desk.isClerk(author)) {
@@ -45,15 +45,15 @@ final class ClerkAccess {
                     ? Optional.empty()
                     : Optional.of("only this cluster's operator (" + operators.names() + ") and " + clerks);
         }
-        return desk.isClosed() && !ring.state().web().event().isEvent()
+        return desk.isClosed() && !ring.state().event().profile().isEvent()
                 ? Optional.of("the desk is closed, so only " + clerks)
                 : Optional.empty();
     }
 
     /** The organiser of a running sale may reserve paddles for it, even if another sale has closed the desk. */
     Optional<String> refusalToReserve(NodeRef client, Uid author) {
-        boolean isOrganiser = !ring.state().people().isOwnedByOther(author, keyOf(client))
-                && ring.state().auctionsRunning().stream()
+        boolean isOrganiser = !ring.state().access().people().isOwnedByOther(author, keyOf(client))
+                && ring.state().directory().auctionsRunning().stream()
                         .map(DirectoryEntry::assignment)
                         .anyMatch(sale ->
                                 sale.item().sale() != null && sale.seller().equals(author));
@@ -62,7 +62,7 @@ final class ClerkAccess {
 
     /** A sale that is over cannot be joined, so the newcomer is admitted by ID, through any such sale. */
     private String admission(Uid newcomer) {
-        boolean hasFinishedSale = ring.state().auctions().stream()
+        boolean hasFinishedSale = ring.state().directory().auctions().stream()
                 .anyMatch(auction -> auction.assignment().item().sale() != null
                         && auction.stage().isOver());
         return hasFinishedSale

@@ -5,10 +5,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
-import org.gavel.node.server.state.WebChange;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.WebChange;
 import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
@@ -24,23 +26,23 @@ import org.gavel.protocol.wire.Message;
 final class EventStaffing implements RingStaffing {
     private final NodeContext context;
     private final RingGroup<RingState> ring;
-    private final AuctionDesk desk;
+    private final AuctioneerReports reports;
     private final ReplacementDesk replacements;
 
     /** The nodes whose retirement is in the log. Their computers stop them as soon as it is committed. */
     private final Set<Uid> retiring = BoundedCollections.set(RingView.MEMBERS_MAX);
 
-    EventStaffing(NodeContext context, RingGroup<RingState> ring, AuctionDesk desk, ReplacementDesk replacements) {
+    EventStaffing(NodeContext context, RingGroup<RingState> ring, AuctioneerReports reports, ReplacementDesk replacements) {
         this.context = context;
         this.ring = ring;
-        this.desk = desk;
+        this.reports = reports;
         this.replacements = replacements;
     }
 
     @Override
     public void start() {
-        if (!ring.state().isUnited()) {
-            ring.group().propose(new RingCommand.Unite().toBytes(), 0);
+        if (!ring.state().duties().isUnited()) {
+            ring.group().propose(new DirectoryCommand.Unite().toBytes(), 0);
         }
     }
 
@@ -54,7 +56,7 @@ final class EventStaffing implements RingStaffing {
     public void onView() {}
 
     private EventProfile profile() {
-        return ring.state().web().event();
+        return ring.state().event().profile();
     }
 
     /** A node that an earlier version has evicted may still lead a sale, and needs the ring to hand that over. */
@@ -84,7 +86,7 @@ final class EventStaffing implements RingStaffing {
 
     /** Returns the members without a vote, once the sales and the ring can do without them. */
     private List<NodeRef> dispensable() {
-        List<NodeRef> voters = ring.state().voters();
+        List<NodeRef> voters = ring.state().event().voters();
         return Quorum.majority(voters, voter -> !ring.isDead(voter.uid())).isReached() && haveSalesMoved()
                 ? ring.view().nodes().stream()
                         .filter(node -> !voters.contains(node))
@@ -97,12 +99,12 @@ final class EventStaffing implements RingStaffing {
     }
 
     private boolean haveAllSales(Predicate<List<Uid>> areRightVoters) {
-        return ring.state().auctionsRunning().stream()
+        return ring.state().directory().auctionsRunning().stream()
                 .map(DirectoryEntry::auctionId)
                 .allMatch(sale -> {
-                    Message.ActiveReport report = desk.report(sale);
+                    Message.ActiveReport report = reports.newest(sale);
                     return report != null
-                            && desk.hasRecentReport(sale)
+                            && reports.hasRecent(sale)
                             && !report.voters().isEmpty()
                             && areRightVoters.test(report.voters());
                 });
@@ -130,13 +132,13 @@ final class EventStaffing implements RingStaffing {
                 .toList();
         if (!retired.isEmpty() && haveSalesMoved()) {
             retiring.addAll(retired);
-            ring.group().propose(new RingCommand.Retire(retired).toBytes(), 0);
+            ring.group().propose(new EventCommand.Retire(retired).toBytes(), 0);
         }
         for (NodeRef member : ring.view().nodes()) {
             // Phones must not be sent to a silent computer. It announces its address again when it returns.
-            if (ring.isDead(member.uid()) && ring.state().web().hasAddress(member.peer())) {
+            if (ring.isDead(member.uid()) && ring.state().event().web().hasAddress(member.peer())) {
                 WebChange change = new WebChange.Withdraw(member.uid());
-                RingCommand command = new RingCommand.Web(Answers.name(context.randomId()), change);
+                RingCommand command = new EventCommand.Web(Answers.name(context.randomId()), change);
                 ring.group().propose(change, command.toBytes(), 0);
             }
         }
@@ -148,13 +150,13 @@ final class EventStaffing implements RingStaffing {
     // ---------------------------------------------------------------- a sale's members
 
     @Override
-    public String refusal(RingCommand.Start start) {
-        return ring.state().voters().isEmpty() ? "the event's computers are changing; try again in a moment" : null;
+    public String refusal(DirectoryCommand.Start start) {
+        return ring.state().event().voters().isEmpty() ? "the event's computers are changing; try again in a moment" : null;
     }
 
     @Override
     public List<NodeRef> chooseMembers() {
-        return ring.state().voters();
+        return ring.state().event().voters();
     }
 
     @Override
@@ -188,7 +190,7 @@ final class EventStaffing implements RingStaffing {
 
     @Override
     public void onNeedMember(NodeRef auctioneer, DirectoryEntry auction, Message.NeedMember need) {
-        replacements.inviteMissing(auction, ring.state().voters(), need);
+        replacements.inviteMissing(auction, ring.state().event().voters(), need);
     }
 
     /** No other node can take a voter's place, and the auctioneer asks for it again. */

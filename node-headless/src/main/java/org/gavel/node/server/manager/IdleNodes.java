@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -42,19 +42,19 @@ final class IdleNodes {
 
     /** Returns the nodes for a new auction: those with the fewest auctions first, and otherwise in ring order. */
     List<NodeRef> free() {
-        List<NodeRef> free = new ArrayList<>(ring.state().availableNodes());
-        free.removeIf(n -> context.isSelf(n) || ring.isDead(n.uid()) || hasRefused(n) || !ring.state().sharesNodes() && load(n) > 0);
+        List<NodeRef> free = new ArrayList<>(ring.state().duties().availableNodes());
+        free.removeIf(n -> context.isSelf(n) || ring.isDead(n.uid()) || hasRefused(n) || !ring.state().duties().sharesNodes() && load(n) > 0);
         free.sort(Comparator.comparingLong(this::load));
         return free;
     }
 
     private long load(NodeRef node) {
-        return ring.state().auctionsOf(node).size() + picked.values().stream().filter(p -> p.contains(node)).count();
+        return ring.state().duties().auctionsOf(node).size() + picked.values().stream().filter(p -> p.contains(node)).count();
     }
 
     /** Returns the nodes that may join an auction. A suspected node may be as lost as the one that it would replace. */
     List<NodeRef> candidatesFor(DirectoryEntry auction) {
-        return free().stream().filter(n -> ring.state().mayJoin(n, auction) && !context.health().isSuspected(n)).toList();
+        return free().stream().filter(n -> ring.state().duties().mayJoin(n, auction) && !context.health().isSuspected(n)).toList();
     }
 
     private boolean hasRefused(NodeRef node) {

@@ -1,13 +1,14 @@
 package org.gavel.node.server.manager;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Placement;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
@@ -35,7 +36,7 @@ final class LabStaffing implements RingStaffing {
 
     private final NodeContext context;
     private final RingGroup<RingState> ring;
-    private final AuctionDesk desk;
+    private final BooleanSupplier isStarting;
     private final IdleNodes idle;
     private final ReplacementDesk replacements;
     private final Placement placement;
@@ -45,10 +46,10 @@ final class LabStaffing implements RingStaffing {
     private String stepDownReason = "";
     private long steppedDownMs = Long.MIN_VALUE / 2;
 
-    LabStaffing(NodeContext context, RingGroup<RingState> ring, AuctionDesk desk, IdleNodes idle, ReplacementDesk replacements) {
+    LabStaffing(NodeContext context, RingGroup<RingState> ring, BooleanSupplier isStarting, IdleNodes idle, ReplacementDesk replacements) {
         this.context = context;
         this.ring = ring;
-        this.desk = desk;
+        this.isStarting = isStarting;
         this.idle = idle;
         this.replacements = replacements;
         placement = new Placement(context::machineOf);
@@ -69,8 +70,8 @@ final class LabStaffing implements RingStaffing {
     /** The events of version 0.4 were labs whose nodes could serve several auctions. */
     @Override
     public void onView() {
-        if (context.settings().eventTitle() != null && !ring.state().sharesNodes()) {
-            ring.group().propose(new RingCommand.Share().toBytes(), 0);
+        if (context.settings().eventTitle() != null && !ring.state().duties().sharesNodes()) {
+            ring.group().propose(new DirectoryCommand.Share().toBytes(), 0);
         }
     }
 
@@ -96,12 +97,12 @@ final class LabStaffing implements RingStaffing {
                     Links.RING_GROUP,
                     Uid.NOBODY,
                     stepDownReason + "; the manager finishes its pending requests and steps down");
-            timers.set(Timer.DRAINED, desk.isBusy() ? DRAIN_MS : 0);
+            timers.set(Timer.DRAINED, isStarting.getAsBoolean() ? DRAIN_MS : 0);
         }
     }
 
     private boolean isIdle(NodeRef node) {
-        return ring.state().auctionOf(node.uid()).isEmpty();
+        return ring.state().duties().auctionOf(node.uid()).isEmpty();
     }
 
     @Override
@@ -122,16 +123,16 @@ final class LabStaffing implements RingStaffing {
     // ---------------------------------------------------------------- an auction's members
 
     @Override
-    public String refusal(RingCommand.Start start) {
+    public String refusal(DirectoryCommand.Start start) {
         int followers = context.settings().minFollowers();
         int free = idle.free().size();
         if (free > followers) {
             return null;
         }
-        boolean isAnyBusy = !ring.state().auctions().stream().allMatch(DirectoryEntry::freed);
+        boolean isAnyBusy = !ring.state().directory().auctions().stream().allMatch(DirectoryEntry::freed);
         // If the item is unavailable, more nodes would not help, so that reason takes precedence.
         return ring.state()
-                .startRefusal(start)
+                .directory().startRefusal(start)
                 .orElse("an auction needs at least " + (1 + followers) + " idle nodes (1 auctioneer and " + followers
                         + " followers), but " + free + (free == 1 ? " is" : " are") + " free; start more nodes"
                         + (isAnyBusy ? ", or try again when an auction is over" : ""));

@@ -5,12 +5,14 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.Assignment;
-import org.gavel.node.server.state.CheckoutDesk;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.RingCommand;
-import org.gavel.node.server.state.RingOutcome;
+import org.gavel.node.server.state.ClusterCommand;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.command.RingOutcome;
+import org.gavel.node.server.state.directory.Assignment;
+import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.node.server.state.event.CheckoutDesk;
+import org.gavel.node.server.state.event.EventCommand;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -39,10 +41,10 @@ public final class LedgerService {
     /** Appends an entry to the ledger. */
     public void onRecord(NodeRef client, Message.Request request) {
         decide(client, request, (argument, requestId) -> {
-            RingCommand.Enter entry = RingCommand.Enter.read(
+            EventCommand.Enter entry = EventCommand.Enter.read(
                     argument, requestId, request.client(), context.host().wallClockMs());
-            return ring.state().people().isOwnedByOther(entry.byName(), access.keyOf(client))
-                    ? new RingCommand.Refuse(requestId, "your name belongs to someone on another machine")
+            return ring.state().access().people().isOwnedByOther(entry.byName(), access.keyOf(client))
+                    ? new ClusterCommand.Refuse(requestId, "your name belongs to someone on another machine")
                     : entry;
         });
     }
@@ -50,38 +52,38 @@ public final class LedgerService {
     /** Admits a clerk, or closes or opens the desk. Only the sale's organiser may do the latter. */
     public void onDesk(NodeRef client, Message.Request request) {
         decide(client, request, (argument, requestId) -> {
-            RingCommand.Desk desk = RingCommand.Desk.read(argument, requestId);
+            EventCommand.Desk desk = EventCommand.Desk.read(argument, requestId);
             Assignment sale = ring.state()
-                    .auction(desk.saleId())
+                    .directory().auction(desk.saleId())
                     .map(DirectoryEntry::assignment)
                     .filter(auction -> auction.item().sale() != null)
                     .orElse(null);
             if (sale == null) {
-                return new RingCommand.Refuse(requestId, "there is no sale " + desk.saleId());
+                return new ClusterCommand.Refuse(requestId, "there is no sale " + desk.saleId());
             }
             if (desk.action() == CheckoutDesk.Action.ADMIT) {
-                return desk.clerk().isNobody() ? new RingCommand.Refuse(requestId, "say whom to admit") : desk;
+                return desk.clerk().isNobody() ? new ClusterCommand.Refuse(requestId, "say whom to admit") : desk;
             }
             return sale.seller().equals(request.client())
-                    ? new RingCommand.Desk(requestId, desk.saleId(), desk.action(), sale.seller())
-                    : new RingCommand.Refuse(
+                    ? new EventCommand.Desk(requestId, desk.saleId(), desk.action(), sale.seller())
+                    : new ClusterCommand.Refuse(
                             requestId, "only the organiser, " + sale.sellerName() + ", can close or open the desk");
         });
     }
 
     /** Keeps a paddle that a clerk is about to use from being allotted. */
     public void onReserve(NodeRef client, Message.Request request) {
-        decide(client, request, RingCommand.Reserve::read);
+        decide(client, request, EventCommand.Reserve::read);
     }
 
     /** Erases the guests' names. In a cluster with operators, the link layer has already demanded one's signature. */
     public void onErase(NodeRef client, Message.Request request) {
-        decide(client, request, RingCommand.Erase::read);
+        decide(client, request, ClusterCommand.Erase::read);
     }
 
     /** Answers with the bidder's paddle, and returns false if the bidder has none yet. */
     public boolean giveAllottedPaddle(NodeRef client, Message.Request request) {
-        OptionalInt paddle = ring.state().paddles().of(request.client());
+        OptionalInt paddle = ring.state().event().paddles().of(request.client());
         paddle.ifPresent(number -> answers.give(client, request.requestId(), ReplyCode.OK, paddleJson(number)));
         return paddle.isPresent();
     }
@@ -91,21 +93,21 @@ public final class LedgerService {
         answers.decide(
                 client,
                 request.requestId(),
-                new RingCommand.Paddle(Answers.name(request.requestId()), request.client()));
+                new EventCommand.Paddle(Answers.name(request.requestId()), request.client()));
     }
 
     /** Answers the client that waits for this command, if the command is one of this service's. */
     void onApplied(RingCommand command, RingOutcome outcome) {
-        if (command instanceof RingCommand.Enter enter) {
+        if (command instanceof EventCommand.Enter enter) {
             answers.onDecided(enter.requestId());
-        } else if (command instanceof RingCommand.Desk desk) {
+        } else if (command instanceof EventCommand.Desk desk) {
             answers.onDecided(desk.requestId());
-        } else if (command instanceof RingCommand.Reserve reserve) {
+        } else if (command instanceof EventCommand.Reserve reserve) {
             answers.onDecided(reserve.requestId());
-        } else if (command instanceof RingCommand.Erase erase) {
+        } else if (command instanceof ClusterCommand.Erase erase) {
             answers.onDecided(erase.requestId());
-        } else if (command instanceof RingCommand.Paddle request) {
-            OptionalInt paddle = ring.state().paddles().of(request.bidder());
+        } else if (command instanceof EventCommand.Paddle request) {
+            OptionalInt paddle = ring.state().event().paddles().of(request.bidder());
             if (paddle.isPresent()) {
                 answers.onDecided(request.requestId(), ReplyCode.OK, paddleJson(paddle.getAsInt()));
             } else {
@@ -135,12 +137,12 @@ public final class LedgerService {
         } catch (MalformedException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-        Optional<String> refusal = command instanceof RingCommand.Reserve
+        Optional<String> refusal = command instanceof EventCommand.Reserve
                 ? access.refusalToReserve(client, request.client())
                 : access.refusal(client, request.client(), "change the bills");
         answers.decide(
                 client,
                 request.requestId(),
-                refusal.isPresent() ? new RingCommand.Refuse(requestId, refusal.get()) : command);
+                refusal.isPresent() ? new ClusterCommand.Refuse(requestId, refusal.get()) : command);
     }
 }

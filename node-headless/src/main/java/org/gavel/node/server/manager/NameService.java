@@ -4,10 +4,11 @@ import java.util.Map;
 import java.util.Optional;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.OwnedNames;
-import org.gavel.node.server.state.OwnedNames.Owner;
-import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.access.AccessCommand;
+import org.gavel.node.server.state.access.OwnedNames;
+import org.gavel.node.server.state.access.OwnedNames.Owner;
+import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
@@ -39,7 +40,7 @@ public final class NameService {
     }
 
     private OwnedNames people() {
-        return ring.state().people();
+        return ring.state().access().people();
     }
 
     /** Handles a client's request to use a name. A client that receives no reply retries. */
@@ -51,10 +52,10 @@ public final class NameService {
             answers.give(client, requestId, ReplyCode.REFUSED, refusal.get());
         } else if (owner.key().isEmpty()
                 || people().isKnown(owner)
-                || ring.state().web().event().isEvent()) {
+                || ring.state().event().profile().isEvent()) {
             answers.give(client, requestId, ReplyCode.OK, "{}");
         } else {
-            answers.decide(client, requestId, new RingCommand.Name(Answers.name(requestId), false, false, owner));
+            answers.decide(client, requestId, new AccessCommand.Name(Answers.name(requestId), false, false, owner));
         }
     }
 
@@ -80,13 +81,13 @@ public final class NameService {
         }
         if (last == null) {
             throw new IllegalArgumentException(
-                    people().of(name) == null && ring.state().machines().of(name) == null
+                    people().of(name) == null && ring.state().access().machines().of(name) == null
                             ? "the name '" + name + "' is not taken; it will belong to the first person who uses it"
                             : "nobody else has asked for the name '" + name
                                     + "' recently; ask the new owner to try the name again, then repeat this command");
         }
         answers.decide(
-                client, requestId, new RingCommand.Name(Answers.name(requestId), last.isMachine(), true, last.owner()));
+                client, requestId, new AccessCommand.Name(Answers.name(requestId), last.isMachine(), true, last.owner()));
     }
 
     /** Returns why the node cannot be admitted under its name, or empty if it can. */
@@ -94,7 +95,7 @@ public final class NameService {
         String key = context.links().keyOf(node.peer());
         if (!context.host().isSealed()
                 || !NodeNames.isChosen(node.name(), node.uid())
-                || !ring.state().machines().isOwnedByOther(node.name(), key)) {
+                || !ring.state().access().machines().isOwnedByOther(node.name(), key)) {
             return Optional.empty();
         }
         refused.put(Names.storedKey(node.name()), new Refused(new Owner(node.name(), node.uid(), key), true));
@@ -111,15 +112,15 @@ public final class NameService {
                     : context.links().keyOf(node.peer());
             if (!key.isEmpty()
                     && NodeNames.isChosen(node.name(), node.uid())
-                    && ring.state().machines().of(node.name()) == null) {
+                    && ring.state().access().machines().of(node.name()) == null) {
                 Owner owner = new Owner(node.name(), node.uid(), key);
-                RingCommand command = new RingCommand.Name(Answers.name(context.randomId()), true, false, owner);
+                RingCommand command = new AccessCommand.Name(Answers.name(context.randomId()), true, false, owner);
                 ring.group().propose(owner, command.toBytes(), 0);
             }
         }
     }
 
-    void onDecided(RingCommand.Name command) {
+    void onDecided(AccessCommand.Name command) {
         if (command.isMoved()) {
             refused.remove(Names.storedKey(command.owner().name()));
         }

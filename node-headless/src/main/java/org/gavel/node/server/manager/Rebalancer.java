@@ -6,10 +6,10 @@ import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Placement;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.AuctionStage;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.monitor.TraceKind;
@@ -78,7 +78,7 @@ final class Rebalancer {
         members.remove(move.leaving());
         members.add(move.joining());
         String auctionId = auction.auctionId();
-        if (idle.propose(auctionId, List.of(move.joining()), new RingCommand.Members(auctionId, members))) {
+        if (idle.propose(auctionId, List.of(move.joining()), new DirectoryCommand.Members(auctionId, members))) {
             context.trace(
                     "ring",
                     TraceKind.REBALANCED,

@@ -3,9 +3,10 @@ package org.gavel.node.server.manager;
 import java.util.List;
 import java.util.function.Predicate;
 import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -50,7 +51,7 @@ public final class RecoveryService {
      */
     public void onRecover(NodeRef client, long requestId, String auctionId, PeerId node, long epoch) {
         DirectoryEntry auction = ring.state()
-                .auction(auctionId)
+                .directory().auction(auctionId)
                 .orElseThrow(() -> new IllegalArgumentException("there is no auction '" + auctionId + "'"));
         if (!EpochGeneration.isPlausible(epoch, auction.group().epoch())) {
             throw new IllegalArgumentException("epoch " + epoch + " is too high to result from elections");
@@ -79,7 +80,7 @@ public final class RecoveryService {
         boolean isFree = ring.state()
                 .view()
                 .member(node.uid())
-                .flatMap(member -> ring.state().busyElsewhere(member.node(), auction))
+                .flatMap(member -> ring.state().duties().busyElsewhere(member.node(), auction))
                 .isEmpty();
         if (!ring.isMember(node) || ring.isDead(node.uid()) || !isFree) {
             throw new IllegalArgumentException(
@@ -94,7 +95,7 @@ public final class RecoveryService {
                         replicaEpoch,
                         Math.max(auction.group().epoch(), ring.group().epoch())),
                 0);
-        RingCommand command = new RingCommand.Activated(auction.auctionId(), epoch, node.uid(), List.of(node.uid()));
+        RingCommand command = new DirectoryCommand.Activated(auction.auctionId(), epoch, node.uid(), List.of(node.uid()));
         ring.group().propose(command.toBytes(), 0);
         sendRecover(auction, node, epoch);
     }

@@ -11,9 +11,9 @@ import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Placement;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.RingCommand;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Message;
@@ -52,7 +52,7 @@ final class ReplacementDesk {
             waiting.put(auction.auctionId(), new Waiting(active, need));
             return;
         }
-        if (ring.state().mayJoin(active, auction) && !auction.stage().isOver()) {
+        if (ring.state().duties().mayJoin(active, auction) && !auction.stage().isOver()) {
             nameActiveAgain(auction, active); // The auctioneer gets its place back first.
             return;
         }
@@ -108,7 +108,7 @@ final class ReplacementDesk {
     void nameAgain(DirectoryEntry auction, Message.ActiveReport report) {
         List<NodeRef> members = new ArrayList<>(auction.group().members());
         List<NodeRef> again = ring.view().nodes().stream()
-            .filter(n -> report.members().contains(n.uid()) && ring.state().mayJoin(n, auction) && !ring.isDead(n.uid())).toList();
+            .filter(n -> report.members().contains(n.uid()) && ring.state().duties().mayJoin(n, auction) && !ring.isDead(n.uid())).toList();
         if (auction.stage().isOver() || again.isEmpty() || idle.isUnderWay(auction.auctionId())) {
             return;
         }
@@ -130,7 +130,7 @@ final class ReplacementDesk {
     private void propose(DirectoryEntry auction, List<NodeRef> kept, List<NodeRef> newcomers) {
         List<NodeRef> members = new ArrayList<>(kept);
         members.addAll(newcomers);
-        idle.propose(auction.auctionId(), newcomers, new RingCommand.Members(auction.auctionId(), members));
+        idle.propose(auction.auctionId(), newcomers, new DirectoryCommand.Members(auction.auctionId(), members));
     }
 
     private boolean isThere(NodeRef node) {

@@ -3,8 +3,10 @@ package org.gavel.node.server.manager;
 import java.util.List;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.ClusterCommand;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.items.ItemCommand;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.host.Timers;
 
@@ -25,12 +27,12 @@ final class RingSetup {
     RingSetup(NodeContext context, RingGroup<RingState> ring, List<Item> items, boolean hasDatabase) {
         this.context = context;
         this.ring = ring;
-        catalogue = hasDatabase ? new RingCommand.Connect() : new RingCommand.Catalogue(items);
+        catalogue = hasDatabase ? new ItemCommand.Connect() : new ItemCommand.Catalogue(items);
         timers = new Timers<>(context.host(), timer -> markFoundedOnceKnown());
     }
 
     void onView() {
-        if (!ring.state().hasCatalogue()) {
+        if (!ring.state().items().hasCatalogue()) {
             ring.group().propose(catalogue.toBytes(), 0);
         }
         if (awaitsFounding()) {
@@ -49,7 +51,7 @@ final class RingSetup {
     /** A node that does not know yet that it is a member could bootstrap another ring after a power cut. */
     private void markFoundedOnceKnown() {
         if (awaitsFounding() && ring.group().informedAcceptors() >= context.settings().founders()) {
-            ring.group().propose(new RingCommand.Founded().toBytes(), 0);
+            ring.group().propose(new ClusterCommand.Founded().toBytes(), 0);
         } else if (awaitsFounding()) {
             timers.set(Timer.FOUNDERS, RETRY_MS);
         }

@@ -2,8 +2,8 @@ package org.gavel.node.server.manager;
 
 import java.util.List;
 import org.gavel.node.server.membership.MemberRules;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Message;
@@ -35,7 +35,7 @@ public sealed interface RingStaffing extends MemberRules permits LabStaffing, Ev
     // ---------------------------------------------------------------- an auction's members
 
     /** Says why there are too few nodes for this auction, or returns null. */
-    String refusal(RingCommand.Start start);
+    String refusal(DirectoryCommand.Start start);
 
     List<NodeRef> chooseMembers();
 

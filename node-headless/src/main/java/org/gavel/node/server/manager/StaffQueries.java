@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.GuestSecrets;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.event.GuestSecrets;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.web.ShortCode;
@@ -43,7 +43,7 @@ public final class StaffQueries {
 
     private GuestSecrets admitted(NodeRef client, Message.Request request, String work) {
         requireClerk(client, request, work);
-        return ring.state().web().secrets();
+        return ring.state().event().web().secrets();
     }
 
     /** Refuses a client that may not be a clerk. */

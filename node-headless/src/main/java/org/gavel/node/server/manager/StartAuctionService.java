@@ -9,10 +9,11 @@ import java.util.function.Function;
 import org.gavel.node.server.catalogue.DatabaseClaims;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.AuctionStage;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.ClusterCommand;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.client.RefusalCode;
@@ -120,13 +121,13 @@ public final class StartAuctionService {
     /** Continues the previous manager's pending assignments when this node becomes the manager. */
     void start() {
         onView();
-        state().auctions().stream().filter(StartAuctionService::isAssigned).forEach(this::assign);
+        state().directory().auctions().stream().filter(StartAuctionService::isAssigned).forEach(this::assign);
     }
 
     /** Notes the time of a view change and the assignments that are pending. */
     void onView() {
         changedAtMs = context.host().nowMs();
-        List<String> assigned = state().auctions().stream()
+        List<String> assigned = state().directory().auctions().stream()
                 .filter(StartAuctionService::isAssigned)
                 .map(DirectoryEntry::auctionId)
                 .toList();
@@ -162,15 +163,15 @@ public final class StartAuctionService {
             return;
         }
         String objection = names.objection(client, request.client(), arguments);
-        RingCommand.Start start = start(request, arguments);
-        if (hasDatabase && !state().hasCatalogue()) {
+        DirectoryCommand.Start start = start(request, arguments);
+        if (hasDatabase && !state().items().hasCatalogue()) {
             answers.give(client, id, ReplyCode.FORMING, "the catalogue is still being set up");
         } else if (objection != null
                 || start.sale() != null
-                || !state().external().isUsed()) {
+                || !state().items().external().isUsed()) {
             admit(client, start, objection, arguments.leftMs());
-        } else if (state().item(start.itemId()).isPresent()) {
-            admit(client, start, state().startRefusal(start).orElse(null), arguments.leftMs());
+        } else if (state().items().item(start.itemId()).isPresent()) {
+            admit(client, start, state().directory().startRefusal(start).orElse(null), arguments.leftMs());
         } else if (lookingUp.size() < PENDING_MAX) {
             lookUp(client, start, arguments.leftMs());
         }
@@ -181,7 +182,7 @@ public final class StartAuctionService {
         if (answers.giveDecided(client, id)) {
             return true;
         }
-        DirectoryEntry existing = state().auctionOfRequest(Answers.name(id)).orElse(null);
+        DirectoryEntry existing = state().directory().auctionOfRequest(Answers.name(id)).orElse(null);
         if (existing != null) {
             answer(client, id, existing);
             return true;
@@ -189,7 +190,7 @@ public final class StartAuctionService {
         return waiting.replace(id, client) != null || lookingUp.replace(id, client) != null;
     }
 
-    private void lookUp(NodeRef client, RingCommand.Start start, long leftMs) {
+    private void lookUp(NodeRef client, DirectoryCommand.Start start, long leftMs) {
         long id = Answers.requestId(start.requestId());
         long deadlineMs = context.host().nowMs() + leftMs;
         lookingUp.put(id, client);
@@ -197,8 +198,8 @@ public final class StartAuctionService {
             NodeRef asker = lookingUp.remove(id);
             if (!isRepeat(asker, id)) {
                 // If this cluster took the item in the meantime, the ring's log has the better explanation.
-                String objection = state().item(start.itemId()).isPresent()
-                        ? state().startRefusal(start).orElse(null)
+                String objection = state().items().item(start.itemId()).isPresent()
+                        ? state().directory().startRefusal(start).orElse(null)
                         : found.refusal();
                 admit(
                         asker,
@@ -209,7 +210,7 @@ public final class StartAuctionService {
         });
     }
 
-    private void admit(NodeRef client, RingCommand.Start start, String objection, long leftMs) {
+    private void admit(NodeRef client, DirectoryCommand.Start start, String objection, long leftMs) {
         long id = Answers.requestId(start.requestId());
         if (objection == null && leftMs > MIN_RETRY_WINDOW_MS && lacksOnlyNodes(start) && areMoreNodesExpected()) {
             answers.give(
@@ -227,25 +228,25 @@ public final class StartAuctionService {
      * Proposes a claim or a refusal, and returns false if the log accepts no command at the moment. A refusal is logged
      * too, because the next manager might have enough nodes and would otherwise accept a retry.
      */
-    private boolean decide(RingCommand.Start start, String objection) {
+    private boolean decide(DirectoryCommand.Start start, String objection) {
         String refusal = objection == null ? refusal(start) : objection;
         if (refusal == null) {
             return claim(start);
         }
         RefusalCode code = objection == null && lacksOnlyNodes(start) ? RefusalCode.NO_IDLE_NODES : RefusalCode.OTHER;
-        return ring.group().propose(new RingCommand.Refuse(start.requestId(), refusal, code).toBytes(), 0) >= 0;
+        return ring.group().propose(new ClusterCommand.Refuse(start.requestId(), refusal, code).toBytes(), 0) >= 0;
     }
 
-    private boolean claim(RingCommand.Start start) {
+    private boolean claim(DirectoryCommand.Start start) {
         List<NodeRef> members = staffing.chooseMembers();
         List<Acceptor> acceptors = staffing.chooseAcceptors(members).stream()
                 .map(node -> new Acceptor(node, context.randomId()))
                 .toList();
-        return idle.propose(start.requestId(), members, new RingCommand.Claim(start, members, acceptors));
+        return idle.propose(start.requestId(), members, new DirectoryCommand.Claim(start, members, acceptors));
     }
 
-    private static RingCommand.Start start(Message.Request request, StartArguments arguments) {
-        return new RingCommand.Start(
+    private static DirectoryCommand.Start start(Message.Request request, StartArguments arguments) {
+        return new DirectoryCommand.Start(
                 arguments.itemId(),
                 Answers.name(request.requestId()),
                 arguments.houseSells() ? Uid.NOBODY : request.client(),
@@ -256,15 +257,15 @@ public final class StartAuctionService {
                 arguments.saleItem());
     }
 
-    private boolean lacksOnlyNodes(RingCommand.Start start) {
-        return refusal(start) != null && state().startRefusal(start).isEmpty();
+    private boolean lacksOnlyNodes(DirectoryCommand.Start start) {
+        return refusal(start) != null && state().directory().startRefusal(start).isEmpty();
     }
 
     /** A ring that lacks its founding members is always expected to grow, because people start nodes one at a time. */
     private boolean areMoreNodesExpected() {
         return !state().founded()
                 || context.host().nowMs() - changedAtMs < FORMING_MS
-                || state().auctions().stream()
+                || state().directory().auctions().stream()
                         .anyMatch(a -> !a.freed() && (a.stage().isOver() || endsSoon(a)));
     }
 
@@ -278,7 +279,7 @@ public final class StartAuctionService {
                 || report.state().equals(AuctionPhase.RUNNING.word()) && report.endsInMs() < FREE_SOON_MS;
     }
 
-    private String refusal(RingCommand.Start start) {
+    private String refusal(DirectoryCommand.Start start) {
         return state().founded() ? staffing.refusal(start) : Founding.explain("auctions start", context, ring);
     }
 
@@ -334,7 +335,7 @@ public final class StartAuctionService {
     }
 
     private void claimInDatabase(DirectoryEntry auction) {
-        database.claim(auction, () -> state().auction(auction.auctionId())
+        database.claim(auction, () -> state().directory().auction(auction.auctionId())
                 .filter(this::haveAllAccepted)
                 .ifPresent(this::allowElection));
     }
@@ -367,7 +368,7 @@ public final class StartAuctionService {
     private void allowElection(DirectoryEntry auction) {
         if (auction.stage() == AuctionStage.ASSIGNED) {
             if (database.isConfirmed(auction)) {
-                ring.group().propose(new RingCommand.Elect(auction.auctionId()).toBytes(), 0);
+                ring.group().propose(new DirectoryCommand.Elect(auction.auctionId()).toBytes(), 0);
             } else {
                 claimInDatabase(auction);
             }
@@ -376,7 +377,7 @@ public final class StartAuctionService {
     }
 
     private void onTimer(Timer timer) {
-        DirectoryEntry auction = state().auction(timer.auctionId()).orElse(null);
+        DirectoryEntry auction = state().directory().auction(timer.auctionId()).orElse(null);
         if (auction == null || !isAssigned(auction)) {
             return;
         }
@@ -396,7 +397,7 @@ public final class StartAuctionService {
     private void onLate(DirectoryEntry auction, Due due) {
         if (due == Due.LAPSE && auction.stage() == AuctionStage.ASSIGNED) {
             String reason = database.delay(auction).orElse("too few of its nodes responded");
-            ring.group().propose(new RingCommand.Lapse(auction.auctionId(), reason).toBytes(), 0);
+            ring.group().propose(new DirectoryCommand.Lapse(auction.auctionId(), reason).toBytes(), 0);
         } else if (due == Due.OVERDUE && auction.stage() == AuctionStage.ELECTING) {
             overdue.add(auction.auctionId());
             notifySeller(auction);
@@ -438,7 +439,7 @@ public final class StartAuctionService {
     void onDecided(String request) {
         idle.applied(request);
         long requestId = Answers.requestId(request);
-        DirectoryEntry auction = state().auctionOfRequest(request).orElse(null);
+        DirectoryEntry auction = state().directory().auctionOfRequest(request).orElse(null);
         if (auction != null && isAssigned(auction)) {
             assign(auction);
         } else if (auction == null && waiting.containsKey(requestId)) {

@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.RingCommand;
-import org.gavel.node.server.state.RingOutcome;
+import org.gavel.node.server.state.ClusterCommand;
 import org.gavel.node.server.state.RingState;
-import org.gavel.node.server.state.WebChange;
-import org.gavel.node.server.state.WebState;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.command.RingOutcome;
+import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.WebChange;
+import org.gavel.node.server.state.event.WebState;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
@@ -49,7 +51,7 @@ public final class WebService {
     public void onCheckIn(NodeRef client, Message.Request request) {
         String tokenHash = read(request, WebChange::tokenHash);
         ring.state()
-                .web()
+                .event().web()
                 .guestOfToken(tokenHash)
                 .ifPresentOrElse(
                         guest -> answers.give(
@@ -74,7 +76,7 @@ public final class WebService {
     /** Signs a phone in with a short code. A wrong code gets an empty answer, and leaves nothing in the log. */
     public void onSignIn(NodeRef client, Message.Request request) {
         WebChange.CodeSignIn signIn = (WebChange.CodeSignIn) read(request, in -> WebChange.read(request.kind(), in));
-        WebState web = ring.state().web();
+        WebState web = ring.state().event().web();
         Optional<WebGuest> known = web.guestOfToken(signIn.tokenHash()).filter(it -> it.paddle() == signIn.paddle());
         if (known.isEmpty() && web.secrets().accepts(signIn.paddle(), signIn.code())) {
             propose(client, request, signIn);
@@ -86,7 +88,7 @@ public final class WebService {
     /** Answers with the short code of a token's paddle, which gets the proposed one if it has none. */
     public void onOwnCode(NodeRef client, Message.Request request) {
         WebChange.OwnCode own = (WebChange.OwnCode) read(request, in -> WebChange.read(request.kind(), in));
-        if (ring.state().web().guestOfToken(own.tokenHash()).isPresent()
+        if (ring.state().event().web().guestOfToken(own.tokenHash()).isPresent()
                 && codeOf(own).isEmpty()) {
             propose(client, request, own);
         } else {
@@ -95,7 +97,7 @@ public final class WebService {
     }
 
     private Optional<ShortCode> codeOf(WebChange.OwnCode own) {
-        WebState web = ring.state().web();
+        WebState web = ring.state().event().web();
         return web.guestOfToken(own.tokenHash()).flatMap(guest -> web.secrets().code(guest.paddle()));
     }
 
@@ -153,7 +155,7 @@ public final class WebService {
             answers.decide(
                     client,
                     request.requestId(),
-                    new RingCommand.Refuse(Answers.name(request.requestId()), refusal.get()));
+                    new ClusterCommand.Refuse(Answers.name(request.requestId()), refusal.get()));
         } else {
             propose(client, request, change);
         }
@@ -176,32 +178,32 @@ public final class WebService {
     /** The ring knows the items of a database only while they are on sale, so it accepts any ID for those. */
     private boolean exists(String subject) {
         RingState state = ring.state();
-        return state.auction(subject).isPresent()
-                || state.item(subject).isPresent()
-                || state.external().isUsed() && Item.isId(subject);
+        return state.directory().auction(subject).isPresent()
+                || state.items().item(subject).isPresent()
+                || state.items().external().isUsed() && Item.isId(subject);
     }
 
     private boolean isSeller(NodeRef client, Uid author, String subject) {
         RingState state = ring.state();
         String key = access.keyOf(client);
         Optional<DirectoryEntry> auction =
-                state.auction(subject).or(() -> state.item(subject).flatMap(item -> state.auction(item.auctionId())));
+                state.directory().auction(subject).or(() -> state.items().item(subject).flatMap(item -> state.directory().auction(item.auctionId())));
         boolean sells = auction.isPresent()
                 && auction.get().assignment().seller().equals(author)
-                && !state.people().isOwnedByOther(author, key);
-        return sells || !key.isEmpty() && key.equals(state.ownerOfItem(subject));
+                && !state.access().people().isOwnedByOther(author, key);
+        return sells || !key.isEmpty() && key.equals(state.items().ownerOf(subject));
     }
 
     /** Answers the client that waits for this command, if it changes the web directory. */
     void onApplied(RingCommand command, RingOutcome outcome) {
-        if (!(command instanceof RingCommand.Web web)) {
+        if (!(command instanceof EventCommand.Web web)) {
             return;
         }
         if (!outcome.accepted()) {
             answers.onDecided(web.requestId(), ReplyCode.REFUSED, outcome.reason());
         } else if (web.change() instanceof WebChange.CheckIn checkIn) {
             ring.state()
-                    .web()
+                    .event().web()
                     .guestOfToken(checkIn.tokenHash())
                     .ifPresent(guest -> answers.onDecided(
                             web.requestId(), ReplyCode.OK, guest.toJson().toString()));
@@ -209,7 +211,7 @@ public final class WebService {
             answers.onDecided(
                     web.requestId(),
                     ReplyCode.OK,
-                    guestAnswer(ring.state().web().guestOfToken(signIn.tokenHash())));
+                    guestAnswer(ring.state().event().web().guestOfToken(signIn.tokenHash())));
         } else if (web.change() instanceof WebChange.OwnCode own) {
             answers.onDecided(web.requestId(), ReplyCode.OK, codeAnswer(own));
         } else {
@@ -226,7 +228,7 @@ public final class WebService {
     }
 
     private void propose(NodeRef client, Message.Request request, WebChange change) {
-        answers.decide(client, request.requestId(), new RingCommand.Web(Answers.name(request.requestId()), change));
+        answers.decide(client, request.requestId(), new EventCommand.Web(Answers.name(request.requestId()), change));
     }
 
     static <T> T read(Message.Request request, JsonFields.Reader<T> reader) {

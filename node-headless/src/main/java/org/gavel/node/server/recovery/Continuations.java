@@ -10,8 +10,8 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.node.server.membership.Membership;
-import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.auction.AuctionSnapshot;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.ClientException;
@@ -104,7 +104,7 @@ public final class Continuations {
         Continuation outcome;
         try {
             event = copy.reconcile();
-            computers = new RemainingComputers(event.ring().web().event(), request);
+            computers = new RemainingComputers(event.ring().event().profile(), request);
             outcome = describe(
                     copy.ring(), event, computers, request.copies().get(0).node());
         } catch (MalformedException | IllegalArgumentException e) {
@@ -140,7 +140,7 @@ public final class Continuations {
             RingState before, RestorableEvent event, RemainingComputers computers, NodeInfo writer)
             throws MalformedException {
         List<SurvivingReplica> sales = new ArrayList<>();
-        for (DirectoryEntry sale : event.ring().auctionsRunning()) {
+        for (DirectoryEntry sale : event.ring().directory().auctionsRunning()) {
             AuctionSnapshot state = event.stateOf(sale.auctionId()).orElseThrow();
             Item item = state.terms().item();
             sales.add(new SurvivingReplica(
@@ -152,14 +152,14 @@ public final class Continuations {
                     event.lastBid(sale),
                     item.sale() == null ? "" : item.sale().currency()));
         }
-        List<Continuation.LostSale> lost = before.auctionsRunning().stream()
+        List<Continuation.LostSale> lost = before.directory().auctionsRunning().stream()
                 .filter(sale ->
                         sales.stream().noneMatch(kept -> kept.auctionId().equals(sale.auctionId())))
                 .map(sale -> new Continuation.LostSale(
                         sale.auctionId(), sale.assignment().item().title()))
                 .toList();
         return new Continuation(
-                computers.givenUp(), sales, lost, event.ring().ledger().size());
+                computers.givenUp(), sales, lost, event.ring().event().ledger().size());
     }
 
     /** Starts over if the event has continued in a generation that this node's logs do not belong to. */
@@ -228,7 +228,7 @@ public final class Continuations {
     private boolean isUnknownToRing(AuctionGroup sale) {
         return current.ring()
                 .state()
-                .auctionOfGroup(sale.number())
+                .directory().auctionOfGroup(sale.number())
                 .filter(entry -> !EpochGeneration.isHigher(
                         sale.group().lastEpoch(), entry.group().epoch()))
                 .isEmpty();

@@ -14,11 +14,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.node.server.replication.ReplayedLog;
 import org.gavel.node.server.state.AuctionMachine;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.KeptPaddles;
-import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.ClusterCommand;
+import org.gavel.node.server.state.RingCommands;
 import org.gavel.node.server.state.RingState;
-import org.gavel.node.server.state.WebChange;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.KeptPaddles;
+import org.gavel.node.server.state.event.WebChange;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.BidHistory;
 import org.gavel.protocol.auction.HistoryLine;
@@ -93,9 +96,9 @@ public final class Difference {
     }
 
     private static boolean hasSameEffect(RingCommand one, RingCommand other) {
-        return one instanceof RingCommand.Web first && other instanceof RingCommand.Web second
+        return one instanceof EventCommand.Web first && other instanceof EventCommand.Web second
                 ? first.change().equals(second.change())
-                : one instanceof RingCommand.Erase && other instanceof RingCommand.Erase;
+                : one instanceof ClusterCommand.Erase && other instanceof ClusterCommand.Erase;
     }
 
     /** Returns the missing bids and clerks' commands, under the names that the copy's guest list has. */
@@ -155,7 +158,7 @@ public final class Difference {
 
     private static Map<Integer, Person> holders(RingState ring) {
         Map<Integer, Person> holders = new HashMap<>();
-        for (LedgerEntry entry : ring.ledger().all()) {
+        for (LedgerEntry entry : ring.event().ledger().all()) {
             if (entry.change() instanceof Change.Naming naming) {
                 naming.names().stream()
                         .filter(one -> one.bidder().paddle() != 0)
@@ -170,14 +173,14 @@ public final class Difference {
 
     private static Stream<Person> checkedIn(RingState ring) {
         return IntStream.rangeClosed(1, SaleWord.PADDLE_MAX)
-                .mapToObj(ring::webGuest)
+                .mapToObj(ring.event()::webGuest)
                 .flatMap(Optional::stream)
                 .map(guest -> new Person(guest.uid(), guest.name(), guest.paddle()));
     }
 
     /** Returns the event's entries that the ledger of a missing entry does not have. One of them may repeat it. */
     public List<LedgerEntry> laterEntries(Entry missing) {
-        List<LedgerEntry> all = event.ring().ledger().all();
+        List<LedgerEntry> all = event.ring().event().ledger().all();
         int shared = 0;
         while (shared < Math.min(all.size(), missing.ledger().size())
                 && all.get(shared).equals(missing.ledger().get(shared))) {
@@ -197,20 +200,20 @@ public final class Difference {
         ReplayedLog.replay(log, ring, (entry, outcome) -> applied.add(entry));
         formerHolders.putAll(holders(ring));
         checkedIn(ring)
-                .filter(guest -> event.ring().web().guest(guest.id()).isEmpty())
+                .filter(guest -> event.ring().event().web().guest(guest.id()).isEmpty())
                 .forEach(guest -> checkIns.put(guest.id(), guest));
-        List<LedgerEntry> ledger = ring.ledger().all();
+        List<LedgerEntry> ledger = ring.event().ledger().all();
         for (LedgerEntry entry : ledger) {
-            String request = ring.ledger().requestOf(entry.number());
-            if (event.ring().ledger().numberOf(request) == 0) {
+            String request = ring.event().ledger().requestOf(entry.number());
+            if (event.ring().event().ledger().numberOf(request) == 0) {
                 entries.putIfAbsent(request, new Entry(entry, ledger));
             }
         }
-        for (DirectoryEntry auction : ring.auctions()) {
+        for (DirectoryEntry auction : ring.directory().auctions()) {
             compare(
                     auction.auctionId(),
                     auction.assignment().item(),
-                    ring.histories().of(auction));
+                    ring.directory().histories().of(auction));
         }
         Set<String> missing = ring.requestsMissingIn(event.ring());
         compareRequests(applied, missing);
@@ -227,19 +230,19 @@ public final class Difference {
      */
     private void inferRequests(RingState copy, String missingId) {
         if (!copy.erasure().isEmpty() && !copy.erasure().equals(event.ring().erasure())) {
-            inferred.put(copy.erasure(), new RingCommand.Erase(copy.erasure(), copy.erasure()));
+            inferred.put(copy.erasure(), new ClusterCommand.Erase(copy.erasure(), copy.erasure()));
         }
         checkedIn(copy)
                 .filter(guest -> isBlocked(copy, guest) && !isBlocked(event.ring(), guest))
                 .forEach(guest -> {
                     String id = missingId + "/" + guest.paddle();
                     inferred.put(
-                            id, new RingCommand.Web(id, new WebChange.Block(guest.paddle(), true), KeptPaddles.NONE));
+                            id, new EventCommand.Web(id, new WebChange.Block(guest.paddle(), true), KeptPaddles.NONE));
                 });
     }
 
     private static boolean isBlocked(RingState ring, Person guest) {
-        return ring.web().guest(guest.id()).filter(WebGuest::blocked).isPresent();
+        return ring.event().web().guest(guest.id()).filter(WebGuest::blocked).isPresent();
     }
 
     private void compareRequests(List<LogEntry> applied, Set<String> missing) throws MalformedException {
@@ -248,7 +251,7 @@ public final class Difference {
                     ? JsonFields.parse(entry.body(), "the command").textOr("requestId", Integer.MAX_VALUE, "")
                     : "";
             if (missing.contains(id)) {
-                requests.put(id, RingCommand.parse(entry.body()));
+                requests.put(id, RingCommands.parse(entry.body()));
             }
         }
     }

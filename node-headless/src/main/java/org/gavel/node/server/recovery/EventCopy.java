@@ -112,7 +112,7 @@ public final class EventCopy {
         Map<Long, Log> continued = new TreeMap<>();
         List<EventSnapshot.Auction> auctions = new ArrayList<>();
         chosen.forEach((id, log) -> {
-            long group = ring.auction(id).orElseThrow().assignment().group();
+            long group = ring.directory().auction(id).orElseThrow().assignment().group();
             continued.put(group, log);
             auctions.add(new EventSnapshot.Auction(group, log.end.index(), log.clockMs, log.end.machine()));
         });

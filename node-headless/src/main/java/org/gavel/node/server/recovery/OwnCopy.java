@@ -99,7 +99,7 @@ public final class OwnCopy {
     private boolean isWorking() {
         return isMember()
                 && current.ring().isLed()
-                && current.ring().state().auctionsRunning().stream()
+                && current.ring().state().directory().auctionsRunning().stream()
                         .map(sale -> auctions.byNumber(sale.assignment().group()))
                         .allMatch(sale -> sale != null && sale.auctioneer() != null && !sale.isPaused());
     }
@@ -182,7 +182,7 @@ public final class OwnCopy {
         if (setAsideProfile == null) {
             try {
                 setAsideProfile = Optional.ofNullable(
-                                read().ring().web().event().toJson())
+                                read().ring().event().profile().toJson())
                         .map(event -> Json.object("event", event).toString());
             } catch (MalformedException | UncheckedIOException e) {
                 setAsideProfile = Optional.empty();

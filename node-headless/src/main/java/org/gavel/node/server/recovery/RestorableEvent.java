@@ -14,12 +14,12 @@ import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.context.StoredAuctions;
 import org.gavel.node.server.membership.ViewPayload;
 import org.gavel.node.server.replication.InitialLog;
-import org.gavel.node.server.state.Assignment;
 import org.gavel.node.server.state.AuctionMachine;
-import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RestoredRing;
 import org.gavel.node.server.state.RingHistory;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.Assignment;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.AuctionSnapshot;
 import org.gavel.protocol.auction.AuctionState;
@@ -73,7 +73,7 @@ public final class RestorableEvent {
         this.sources = sources;
         this.snapshot = snapshot;
         saved.restore(snapshot.ring());
-        for (DirectoryEntry entry : saved.auctionsRunning()) {
+        for (DirectoryEntry entry : saved.directory().auctionsRunning()) {
             EventSnapshot.Auction auction = snapshot.auctions().stream()
                     .filter(one -> one.group() == entry.assignment().group())
                     .findFirst()
@@ -98,8 +98,8 @@ public final class RestorableEvent {
     /** Returns an empty history for an auction that the event does not know. */
     BidHistory historyOf(String id) throws MalformedException {
         Optional<DirectoryEntry> over =
-                saved.auction(id).filter(entry -> entry.stage().isOver());
-        return over.isPresent() ? saved.histories().of(over.get()) : histories.getOrDefault(id, new BidHistory());
+                saved.directory().auction(id).filter(entry -> entry.stage().isOver());
+        return over.isPresent() ? saved.directory().histories().of(over.get()) : histories.getOrDefault(id, new BidHistory());
     }
 
     public List<OpenSale> openSales() {
@@ -134,7 +134,7 @@ public final class RestorableEvent {
 
     /** Makes {@link #write} count the paddles up to this one as given out. */
     public void skipPaddlesTo(int paddle) {
-        saved.paddles().skipTo(paddle);
+        saved.event().paddles().skipTo(paddle);
     }
 
     /** Returns true if this is a later state of the same event, which has lost nothing since. In doubt it is false. */
@@ -142,7 +142,7 @@ public final class RestorableEvent {
         if (!RingHistory.continues(saved, earlier.saved)) {
             return false;
         }
-        for (DirectoryEntry entry : earlier.saved.auctions()) {
+        for (DirectoryEntry entry : earlier.saved.directory().auctions()) {
             String id = entry.auctionId();
             boolean isBehind = auctions.containsKey(id)
                     && earlier.auctions.containsKey(id)
@@ -175,7 +175,7 @@ public final class RestorableEvent {
     }
 
     Optional<AuctionSnapshot> stateOf(String id) throws MalformedException {
-        String record = saved.auction(id).map(DirectoryEntry::record).orElse("");
+        String record = saved.directory().auction(id).map(DirectoryEntry::record).orElse("");
         return record.isEmpty()
                 ? Optional.ofNullable(states.get(id))
                 : Optional.of(AuctionSnapshot.fromBytes(record.getBytes(StandardCharsets.UTF_8)));
@@ -212,7 +212,7 @@ public final class RestorableEvent {
 
     /** Returns the title in the ledger, or an empty string. */
     public String title() {
-        return saved.ledger().title();
+        return saved.event().ledger().title();
     }
 
     /** Returns the guests, the pictures' IDs and the settings. */
@@ -220,7 +220,7 @@ public final class RestorableEvent {
         WebDirectory directory = WebDirectory.EMPTY;
         DirectoryPage page;
         do {
-            page = saved.webPage(directory.position());
+            page = saved.event().webPage(directory.position());
             directory = directory.with(page);
         } while (page.more());
         return directory;
@@ -235,7 +235,7 @@ public final class RestorableEvent {
     public void write(Store store, NodeRef node, LongSupplier random, Runnable onStored) {
         LongSupplier ids = () -> random.getAsLong() | 1;
         ViewId view = new ViewId(ids.getAsLong(), InitialLog.EPOCH, 1);
-        write(store, node, view, new EventProfile(saved.web().event().fields(), List.of()), ids, onStored);
+        write(store, node, view, new EventProfile(saved.event().profile().fields(), List.of()), ids, onStored);
     }
 
     /**
@@ -263,7 +263,7 @@ public final class RestorableEvent {
         RingView view = new RingView(id, List.of(member), node.uid());
         RingState ring = RestoredRing.of(saved, view, profile, auction -> new Acceptor(node, ids.getAsLong()));
         StoredAuctions served = new StoredAuctions(store);
-        ring.auctionsRunning().forEach(auction -> writeAuction(store, served, view, auction));
+        ring.directory().auctionsRunning().forEach(auction -> writeAuction(store, served, view, auction));
         beginLog(Links.RING_GROUP, 0, id, member.acceptor())
                 .write(store, Links.RING_GROUP, member.acceptor(), ViewPayload.write(view), 0, ring.snapshot());
         PersistentState facts = new PersistentState(store);

@@ -11,9 +11,9 @@ import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.context.StoredAuctions;
 import org.gavel.node.server.replication.ReplayedLog;
 import org.gavel.node.server.state.AuctionMachine;
-import org.gavel.node.server.state.AuctionStage;
-import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.disk.FileStore;
@@ -47,7 +47,7 @@ public final class StoredEvent {
 
         ringLog = ReplayedLog.replay(contents.store(), Links.RING_GROUP, ring);
         for (long group : contents.groups()) {
-            boolean unfinished = ring.auctionOfGroup(group)
+            boolean unfinished = ring.directory().auctionOfGroup(group)
                     .map(entry -> !entry.stage().isOver())
                     .orElse(!isRingWhole());
             if (group != Links.RING_GROUP && unfinished) {
@@ -88,7 +88,7 @@ public final class StoredEvent {
     public boolean hasOtherNodes() {
         if (isRingWhole()) {
             return sharesRing()
-                    || ring.web().event().computers().stream()
+                    || ring.event().profile().computers().stream()
                                     .mapToInt(computer -> computer.nodes().size())
                                     .sum()
                             > 1;
@@ -100,7 +100,7 @@ public final class StoredEvent {
 
     /** An auction that is still beginning need not have a log yet, and has acknowledged nothing. */
     private Stream<DirectoryEntry> running() {
-        return ring.auctions().stream().filter(entry -> entry.stage() == AuctionStage.RUNNING);
+        return ring.directory().auctions().stream().filter(entry -> entry.stage() == AuctionStage.RUNNING);
     }
 
     public List<DamagedSale> damagedSales() {
@@ -122,17 +122,17 @@ public final class StoredEvent {
     /** Returns the number of sales that can be read, at least in part. */
     public long sales() {
         return auctions.size()
-                + ring.auctions().stream()
+                + ring.directory().auctions().stream()
                         .filter(entry -> entry.stage() == AuctionStage.FINISHED)
                         .count();
     }
 
     public int lastPaddle() {
-        return ring.paddles().lastUsed();
+        return ring.event().paddles().lastUsed();
     }
 
     public int ledgerEntries() {
-        return ring.ledger().size();
+        return ring.event().ledger().size();
     }
 
     public boolean isEmpty() {

@@ -2,11 +2,11 @@ package org.gavel.node.server.state;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import org.gavel.protocol.auction.BidHistory;
 import org.gavel.node.server.replication.LazyOutcome;
 import org.gavel.node.server.replication.StateMachine;
 import org.gavel.protocol.auction.AuctionSnapshot;
 import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.BidHistory;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.wire.LogEntry;

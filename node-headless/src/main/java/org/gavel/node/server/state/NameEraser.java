@@ -6,6 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.node.server.state.directory.HistoryArchive;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Pseudonyms;

@@ -3,6 +3,9 @@ package org.gavel.node.server.state;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.function.Function;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.node.server.state.directory.DirectoryState;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.ring.RingView;
@@ -28,15 +31,15 @@ public final class RestoredRing {
         JsonObject json = saved.toJson();
         json.add("view", view.toJson());
         json.remove("machines");
-        json.add("auctions", Json.array(saved.auctions(), auction -> {
+        json.add("auctions", Json.array(saved.directory().auctions(), auction -> {
             DirectoryEntry staffed = auction.stage().isOver()
                     ? auction.asFreed()
                     : led(auction, acceptor.apply(auction), view.id().epoch());
             return Json.add(staffed.toJson(), "group", groupNumber(auction, saved.view(), view));
         }));
-        if (!profile.equals(saved.web().event())) {
+        if (!profile.equals(saved.event().profile())) {
             JsonObject web = json.has("web") ? json.getAsJsonObject("web") : new JsonObject();
-            json.add("web", Json.add(web, "version", saved.web().version() + 1));
+            json.add("web", Json.add(web, "version", saved.event().web().version() + 1));
             web.add("event", profile.toJson());
         }
         RingState restored = new RingState();
@@ -45,10 +48,10 @@ public final class RestoredRing {
         } catch (MalformedException e) {
             throw new IllegalStateException("the restored ring's state cannot be read back: " + e.getMessage(), e);
         }
-        restored.web().onView(view);
+        restored.event().web().onView(view);
         // The clerks' keys may be lost with their computers, and a closed desk would not even admit the new one.
-        restored.checkoutDesk().openAll();
-        restored.paddles().leaveGap(EpochGeneration.of(view.id().epoch()));
+        restored.event().checkoutDesk().openAll();
+        restored.event().paddles().leaveGap(EpochGeneration.of(view.id().epoch()));
         return restored;
     }
 
@@ -60,7 +63,7 @@ public final class RestoredRing {
             return auction.assignment().group();
         }
         long offset = auction.assignment().group() - before.id().foundation();
-        return now.id().foundation() + Math.floorMod(offset, 1L << RingState.GENERATION_SHIFT);
+        return now.id().foundation() + Math.floorMod(offset, 1L << DirectoryState.GENERATION_SHIFT);
     }
 
     private static DirectoryEntry led(DirectoryEntry auction, Acceptor only, long epoch) {

@@ -11,13 +11,13 @@ public final class RingHistory {
     public static boolean continues(RingState later, RingState earlier) {
         ViewId now = later.view().id();
         ViewId then = earlier.view().id();
-        int entries = earlier.ledger().size();
+        int entries = earlier.event().ledger().size();
         return now.foundation() == then.foundation()
                 && EpochGeneration.of(now.epoch()) == EpochGeneration.of(then.epoch())
-                && later.ledger().requestOf(entries).equals(earlier.ledger().requestOf(entries))
-                && later.web().version() >= earlier.web().version()
-                && later.paddles().containsAll(earlier.paddles())
-                && earlier.auctions().stream().allMatch(sale -> later.auctionOfRequest(
+                && later.event().ledger().requestOf(entries).equals(earlier.event().ledger().requestOf(entries))
+                && later.event().web().version() >= earlier.event().web().version()
+                && later.event().paddles().containsAll(earlier.event().paddles())
+                && earlier.directory().auctions().stream().allMatch(sale -> later.directory().auctionOfRequest(
                                 sale.assignment().requestId())
                         .filter(same -> sale.lacksLots() || !same.lacksLots())
                         .filter(same -> !sale.stage().isOver() || same.stage() == sale.stage())

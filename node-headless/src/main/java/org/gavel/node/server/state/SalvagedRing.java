@@ -5,6 +5,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.gavel.node.server.state.directory.Assignment;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.node.server.state.event.EventPaddles;
+import org.gavel.node.server.state.items.CatalogueItem;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.identity.Uid;
@@ -20,19 +26,19 @@ public final class SalvagedRing {
     public static void reconcile(RingState ring, List<AuctionState> auctions) throws MalformedException {
         List<String> readable =
                 auctions.stream().map(auction -> auction.terms().auctionId()).toList();
-        for (DirectoryEntry entry : ring.auctionsRunning()) {
+        for (DirectoryEntry entry : ring.directory().auctionsRunning()) {
             if (!readable.contains(entry.auctionId())) {
-                ring.apply(new RingCommand.Release(
+                ring.apply(new DirectoryCommand.Release(
                                 entry.itemId(),
                                 Long.toHexString(~entry.assignment().group()))
                         .toBytes());
             }
         }
-        ring.apply(new RingCommand.Founded().toBytes());
-        keepPaddles(ring.paddles(), auctions);
+        ring.apply(new ClusterCommand.Founded().toBytes());
+        keepPaddles(ring.event().paddles(), auctions);
         List<AuctionTerms> unlisted = auctions.stream()
                 .map(AuctionState::terms)
-                .filter(terms -> ring.auction(terms.auctionId()).isEmpty())
+                .filter(terms -> ring.directory().auction(terms.auctionId()).isEmpty())
                 .sorted(Comparator.comparingLong(SalvagedRing::number))
                 .toList();
         for (AuctionTerms terms : unlisted) {
@@ -67,12 +73,12 @@ public final class SalvagedRing {
 
     /** Returns true if the ring lists the auction of this group as unfinished, or is older than its start. */
     public static boolean belongsTo(RingState ring, long group, AuctionTerms terms) {
-        return ring.auction(terms.auctionId())
+        return ring.directory().auction(terms.auctionId())
                 .map(entry ->
                         entry.assignment().group() == group && !entry.stage().isOver())
                 .orElseGet(() ->
-                        number(terms) > ring.toJson().get("auctionsStarted").getAsLong()
-                                && ring.auctionsRunning().stream().noneMatch(entry -> entry.itemId()
+                        number(terms) > ring.directory().auctionsStarted()
+                                && ring.directory().auctionsRunning().stream().noneMatch(entry -> entry.itemId()
                                         .equals(terms.item().id())));
     }
 
@@ -96,7 +102,7 @@ public final class SalvagedRing {
         json.getAsJsonArray("items")
                 .asList()
                 .removeIf(known -> known.equals(
-                        ring.item(terms.item().id()).map(CatalogueItem::toJson).orElse(null)));
+                        ring.items().item(terms.item().id()).map(CatalogueItem::toJson).orElse(null)));
         json.getAsJsonArray("items").add(item.toJson());
         json.getAsJsonArray("auctions")
                 .add(new DirectoryEntry(assignment, nobody, AuctionStage.RUNNING, false, "", "").toJson());

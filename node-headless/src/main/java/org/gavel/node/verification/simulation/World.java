@@ -415,7 +415,7 @@ public final class World {
     private static String directory(SimulatedNode node) {
         StringBuilder text = new StringBuilder();
         if (node.inside().isManager()) {
-            node.inside().ringState().auctions().stream().filter(a -> !a.freed()).forEach(a -> text.append(", directory: ").append(a.auctionId()).append(' ').append(a.stage())
+            node.inside().ringState().directory().auctions().stream().filter(a -> !a.freed()).forEach(a -> text.append(", directory: ").append(a.auctionId()).append(' ').append(a.stage())
                 .append(" at ").append(a.group().members()).append(", reserved ").append(a.group().reserved()).append(", auctioneer ").append(a.group().activeNode())
                 .append(" in epoch ").append(a.group().epoch()));
         }

@@ -64,7 +64,7 @@ public class ExternalCatalogueContractTest extends CatalogueContract {
                         () -> world.manager()
                                 .inside()
                                 .ringState()
-                                .external()
+                                .items().external()
                                 .obligations()
                                 .isEmpty(),
                         WAIT_MS))

@@ -81,7 +81,7 @@ class ExternalCatalogueTest {
         String auctionId = start("vase");
         database.setDown(true);
         await(bidder.bid(auctionId, 25_00));
-        until(() -> state().external().waitingResults() == 1);
+        until(() -> state().items().external().waitingResults() == 1);
     }
 
     @Test
@@ -95,8 +95,8 @@ class ExternalCatalogueTest {
         assertThatThrownBy(() -> start("vase")).hasMessageContaining("was sold in vase-1");
         RingState restored = new RingState();
         restored.restore(state().snapshot());
-        assertThat(restored.external().obligations())
-                .isEqualTo(state().external().obligations());
+        assertThat(restored.items().external().obligations())
+                .isEqualTo(state().items().external().obligations());
 
         database.setFates(Fate.ANSWER_LOST);
         database.setDown(false);
@@ -109,7 +109,7 @@ class ExternalCatalogueTest {
             assertThat(sale.winnerName()).isEqualTo("Berta");
             assertThat(sale.priceCents()).isEqualTo(25_00);
         });
-        assertThat(state().items()).isEmpty();
+        assertThat(state().items().all()).isEmpty();
         assertThat(status().isAvailable()).isTrue();
         assertThat(listed()).containsExactly("urn");
         assertThatThrownBy(() -> start("vase")).hasMessageContaining("was sold in vase-1");
@@ -138,7 +138,7 @@ class ExternalCatalogueTest {
         assertThat(await(seller.startSale(SaleRequest.of("evening", "Evening", terms)))
                         .auctionId())
                 .isEqualTo("evening-1");
-        assertThat(state().external().obligations()).isEmpty();
+        assertThat(state().items().external().obligations()).isEmpty();
     }
 
     @Test
@@ -161,7 +161,7 @@ class ExternalCatalogueTest {
     void shouldNotElectIfARivalClaimsTheItemAfterItWasFound() {
         DatabaseCheck check = startCluster();
         CompletableFuture<?> start = seller.start("vase", AUCTION_MS);
-        until(() -> state().item("vase").isPresent());
+        until(() -> state().items().item("vase").isPresent());
         tables.claim(RIVAL);
         assertThatThrownBy(() -> await(start)).hasMessageContaining("another cluster has claimed its item");
         until(check::isSettled);
@@ -173,10 +173,10 @@ class ExternalCatalogueTest {
     void shouldNotAuctionAnItemOnTermsThatChangedAfterItWasFound() {
         startCluster();
         CompletableFuture<?> start = seller.start("vase", AUCTION_MS);
-        until(() -> state().item("vase").isPresent());
+        until(() -> state().items().item("vase").isPresent());
         tables.edit(item("vase").withPrices(99_00L, null), null);
         assertThatThrownBy(() -> await(start)).hasMessageContaining("changed in the meantime");
-        assertThat(state().auction(start("vase"))
+        assertThat(state().directory().auction(start("vase"))
                         .orElseThrow()
                         .assignment()
                         .item()
@@ -188,8 +188,8 @@ class ExternalCatalogueTest {
     void shouldLeaveNoClaimIfItTakesEffectAfterTheAuctionLapsed() {
         DatabaseCheck check = startCluster();
         CompletableFuture<?> start = seller.start("vase", AUCTION_MS);
-        until(() -> state().item("vase").isPresent());
-        ItemClaim claim = state().external().obligations().get(0).claim();
+        until(() -> state().items().item("vase").isPresent());
+        ItemClaim claim = state().items().external().obligations().get(0).claim();
         database.setDown(true);
         assertThatThrownBy(() -> await(start)).hasMessageContaining("did not confirm the claim");
         database.setDown(false);
@@ -208,7 +208,7 @@ class ExternalCatalogueTest {
         ItemSale rivals = new ItemSale(RIVAL, "1", "Rita", 11_00);
         tables.record(rivals);
         database.setDown(false);
-        until(() -> state().external().waitingResults() == 0);
+        until(() -> state().items().external().waitingResults() == 0);
         assertThat(tables.results()).containsExactly(rivals);
         assertThat(status().conflict()).contains("vase-1 was not written");
     }
@@ -217,7 +217,7 @@ class ExternalCatalogueTest {
     void shouldEraseTheWinnersNameFromAWaitingResultAndStillWriteIt() {
         startCluster();
         sellVaseWhileTheDatabaseIsDown();
-        until(() -> state().auctions().get(0).freed());
+        until(() -> state().directory().auctions().get(0).freed());
         await(seller.client().eraseNames());
         assertThat(new String(state().snapshot(), StandardCharsets.UTF_8)).doesNotContain("Berta");
         database.setDown(false);

@@ -12,9 +12,11 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.server.replication.ReplayedLog;
 import org.gavel.node.server.replication.SnapshotImage;
-import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.ClusterCommand;
 import org.gavel.node.server.state.RingState;
-import org.gavel.node.server.state.WebChange;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.WebChange;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.StoredLogs;
@@ -156,7 +158,7 @@ class DifferenceTest {
 
         assertThat(new Difference(copy, await(clerk.eventSnapshot())).requests().values())
                 .singleElement()
-                .isInstanceOf(RingCommand.Web.class);
+                .isInstanceOf(EventCommand.Web.class);
     }
 
     private List<Store.KeptLog> ringAsSnapshot() throws MalformedException {
@@ -190,7 +192,7 @@ class DifferenceTest {
         loseWhatFollowed();
 
         assertThat(missingRequests(ringAsSnapshot()))
-                .map(request -> ((RingCommand.Web) request).change())
+                .map(request -> ((EventCommand.Web) request).change())
                 .containsExactly(new WebChange.Block(47, true));
         assertThat(missingRequests(
                         Stream.concat(ringAsSnapshot().stream(), copy.stream()).toList()))
@@ -213,7 +215,7 @@ class DifferenceTest {
         await(clerk.eraseNames());
         loseWhatFollowed();
 
-        assertThat(missingRequests(ringAsSnapshot())).singleElement().isInstanceOf(RingCommand.Erase.class);
+        assertThat(missingRequests(ringAsSnapshot())).singleElement().isInstanceOf(ClusterCommand.Erase.class);
     }
 
     @Test

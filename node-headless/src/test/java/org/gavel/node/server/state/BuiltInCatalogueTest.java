@@ -14,6 +14,10 @@ import org.gavel.node.server.catalogue.Author;
 import org.gavel.node.server.catalogue.BuiltInCatalogue;
 import org.gavel.node.server.catalogue.Catalogue;
 import org.gavel.node.server.catalogue.CatalogueContract;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.items.ItemCommand;
+import org.gavel.node.server.state.items.ItemStock;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.ImportResult;
 import org.gavel.protocol.identity.Uid;
@@ -32,7 +36,7 @@ class BuiltInCatalogueTest extends CatalogueContract {
     @BeforeEach
     void startEmpty() {
         lab.install(RingLab.ring(5));
-        lab.say(new RingCommand.Catalogue(List.of()));
+        lab.say(new ItemCommand.Catalogue(List.of()));
     }
 
     @AfterEach
@@ -40,7 +44,7 @@ class BuiltInCatalogueTest extends CatalogueContract {
         RingState restored = new RingState();
         restored.restore(lab.state.snapshot());
         assertThat(restored.snapshot()).isEqualTo(lab.state.snapshot());
-        assertThat(restored.hasCatalogue()).isTrue();
+        assertThat(restored.items().hasCatalogue()).isTrue();
         assertThat(restored.hasUsersData()).isEqualTo(lab.state.hasUsersData());
     }
 
@@ -64,16 +68,16 @@ class BuiltInCatalogueTest extends CatalogueContract {
     protected void startAuction(String itemId) {
         String auctionId =
                 lab.say(RingLab.claim(itemId, "start" + ++requests, 2, 3, 4)).auctionId();
-        assertThat(lab.say(new RingCommand.Activated(auctionId, 1, new Uid(2), List.of()))
+        assertThat(lab.say(new DirectoryCommand.Activated(auctionId, 1, new Uid(2), List.of()))
                         .accepted())
                 .isTrue();
     }
 
     @Override
     protected void endAuction(String itemId, boolean sold) {
-        String auctionId = lab.state.item(itemId).orElseThrow().auctionId();
-        lab.say(new RingCommand.Settle(auctionId, RingLab.closed(sold)));
-        lab.say(new RingCommand.Freed(auctionId));
+        String auctionId = lab.state.items().item(itemId).orElseThrow().auctionId();
+        lab.say(new DirectoryCommand.Settle(auctionId, RingLab.closed(sold)));
+        lab.say(new DirectoryCommand.Freed(auctionId));
     }
 
     private ImportResult importLots(int from, int count) {
@@ -92,7 +96,7 @@ class BuiltInCatalogueTest extends CatalogueContract {
     void shouldRefuseAWholeImportThatDoesNotFit() {
         importLots(0, ItemCatalogue.ITEMS_MAX - 1);
         assertThatThrownBy(() -> importLots(5_000, 2)).hasMessageContaining("room for 1 more, not 2");
-        assertThat(lab.state.items()).hasSize(ItemCatalogue.ITEMS_MAX - 1);
+        assertThat(lab.state.items().all()).hasSize(ItemCatalogue.ITEMS_MAX - 1);
         assertThat(importLots(0, ItemCatalogue.ITEMS_MAX).added()).hasSize(1);
         assertThatThrownBy(() -> importLots(5_000, 1)).hasMessageContaining("1000 unsold items and is full");
     }
@@ -104,20 +108,20 @@ class BuiltInCatalogueTest extends CatalogueContract {
         assertThat(importLots(1_000, 1_000).added()).hasSize(1_000);
         sell(1_000);
         assertThat(importLots(2_000, 1).added()).hasSize(1);
-        assertThat(lab.state.items()).hasSize(ItemCatalogue.ITEMS_MAX + ItemStock.SOLD_MAX);
-        assertThat(lab.state.item("lot999")).isEmpty();
-        assertThat(lab.state.item("lot0")).isPresent();
+        assertThat(lab.state.items().all()).hasSize(ItemCatalogue.ITEMS_MAX + ItemStock.SOLD_MAX);
+        assertThat(lab.state.items().item("lot999")).isEmpty();
+        assertThat(lab.state.items().item("lot0")).isPresent();
     }
 
     @Test
     void shouldNotDissolveARingWhoseItemsWereChanged() {
         importLots(0, 1);
-        assertThat(lab.say(new RingCommand.Dissolve("another ring")).accepted()).isFalse();
+        assertThat(lab.say(new ClusterCommand.Dissolve("another ring")).accepted()).isFalse();
     }
 
     @Test
     void shouldKeepAnEmptyCatalogueUnlessAnOlderVersionWroteIt() {
-        RingCommand samples = new RingCommand.Catalogue(ItemCatalogue.samples().items());
+        RingCommand samples = new ItemCommand.Catalogue(ItemCatalogue.samples().items());
         assertThat(lab.say(samples).accepted()).isFalse();
         RingLab old = new RingLab();
         old.say("{\"type\":\"catalogue\",\"items\":[]}".getBytes(StandardCharsets.UTF_8));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
@@ -92,7 +94,7 @@ class FullSaleTest {
         }
 
         assertThat(SaleRecord.of(sale.resultJson()).length()).isBetween(1_000_000, DirectoryEntry.RECORD_CHARS_MAX);
-        assertThat(new RingCommand.Settle("fair-1", sale.resultJson()).toBytes().length)
+        assertThat(new DirectoryCommand.Settle("fair-1", sale.resultJson()).toBytes().length)
                 .isLessThan(MessageCodec.MESSAGE_BYTES_MAX);
     }
 }

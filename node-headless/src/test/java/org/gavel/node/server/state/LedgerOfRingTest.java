@@ -6,6 +6,12 @@ import com.google.gson.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.gavel.node.server.state.command.RequestAnswers;
+import org.gavel.node.server.state.command.RingOutcome;
+import org.gavel.node.server.state.event.CheckoutDesk;
+import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.KeptPaddles;
+import org.gavel.node.server.state.event.LedgerEntries;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
@@ -24,11 +30,11 @@ class LedgerOfRingTest {
     private final RingState ring = lab.state;
 
     private RingOutcome enter(String requestId, Change change) {
-        return lab.say(new RingCommand.Enter(requestId, CLARA, "clara", 1_000, "", change));
+        return lab.say(new EventCommand.Enter(requestId, CLARA, "clara", 1_000, "", change));
     }
 
     private void desk(String requestId, String saleId, CheckoutDesk.Action action, Uid clerk) {
-        assertThat(lab.say(new RingCommand.Desk(requestId, saleId, action, clerk))
+        assertThat(lab.say(new EventCommand.Desk(requestId, saleId, action, clerk))
                         .accepted())
                 .isTrue();
     }
@@ -37,28 +43,28 @@ class LedgerOfRingTest {
     void shouldRecogniseARepeatedEntryAfterItsAnswerWasForgotten() {
         enter("r1", new Change.Title("Fair"));
         for (int i = 0; i < RequestAnswers.KEPT_MAX; i++) {
-            lab.say(new RingCommand.Refuse("other" + i, "no"));
+            lab.say(new ClusterCommand.Refuse("other" + i, "no"));
         }
         RingOutcome again = enter("r1", new Change.Title("Fair"));
         assertThat(again.accepted() && again.repeat()).isTrue();
-        assertThat(ring.ledger().size()).isOne();
+        assertThat(ring.event().ledger().size()).isOne();
     }
 
     @Test
     void shouldRestoreEverythingFromASnapshot() throws MalformedException {
         enter("r1", new Change.Title("Fair"));
         desk("r2", "evening-1", CheckoutDesk.Action.CLOSE_DESK, CLARA);
-        lab.say(new RingCommand.Paddle("r3", CLARA));
-        lab.say(new RingCommand.Paddle("r4", DORA));
-        lab.say(new RingCommand.Paddle("r5", CLARA));
+        lab.say(new EventCommand.Paddle("r3", CLARA));
+        lab.say(new EventCommand.Paddle("r4", DORA));
+        lab.say(new EventCommand.Paddle("r5", CLARA));
 
         RingState restored = new RingState();
         restored.restore(ring.snapshot());
         assertThat(restored.snapshot()).isEqualTo(ring.snapshot());
-        assertThat(restored.ledger().requestOf(1)).isEqualTo("r1");
-        assertThat(restored.checkoutDesk().isClosed()).isTrue();
-        assertThat(restored.paddles().of(CLARA)).hasValue(501);
-        assertThat(restored.paddles().of(DORA)).hasValue(502);
+        assertThat(restored.event().ledger().requestOf(1)).isEqualTo("r1");
+        assertThat(restored.event().checkoutDesk().isClosed()).isTrue();
+        assertThat(restored.event().paddles().of(CLARA)).hasValue(501);
+        assertThat(restored.event().paddles().of(DORA)).hasValue(502);
     }
 
     @Test
@@ -77,12 +83,12 @@ class LedgerOfRingTest {
     @Test
     void shouldNotDissolveWithAnEntry() {
         enter("r1", new Change.Title("Fair"));
-        assertThat(lab.say(new RingCommand.Dissolve("")).accepted()).isFalse();
+        assertThat(lab.say(new ClusterCommand.Dissolve("")).accepted()).isFalse();
     }
 
     @Test
     void shouldTakeNoEntryAfterItsDissolution() {
-        lab.say(new RingCommand.Dissolve(""));
+        lab.say(new ClusterCommand.Dissolve(""));
         assertThat(enter("r1", new Change.Title("Fair")).reason()).contains("merging");
     }
 
@@ -90,12 +96,12 @@ class LedgerOfRingTest {
     void shouldDismissTheClerksOfOpenDesksWhenADeskCloses() {
         desk("r1", "rehearsal-1", CheckoutDesk.Action.ADMIT, DORA);
         desk("r2", "evening-2", CheckoutDesk.Action.CLOSE_DESK, CLARA);
-        assertThat(ring.checkoutDesk().isClerk(DORA)).isFalse();
+        assertThat(ring.event().checkoutDesk().isClerk(DORA)).isFalse();
         desk("r3", "evening-2", CheckoutDesk.Action.ADMIT, DORA);
         desk("r4", "silent-3", CheckoutDesk.Action.CLOSE_DESK, CLARA);
         desk("r5", "silent-3", CheckoutDesk.Action.OPEN_DESK, CLARA);
-        assertThat(ring.checkoutDesk().isClerk(DORA)).isTrue();
-        assertThat(ring.checkoutDesk().isClosed()).isTrue();
+        assertThat(ring.event().checkoutDesk().isClerk(DORA)).isTrue();
+        assertThat(ring.event().checkoutDesk().isClosed()).isTrue();
     }
 
     @Test
@@ -108,7 +114,7 @@ class LedgerOfRingTest {
         LedgerEntries entries = new LedgerEntries();
         String refusal = null;
         for (int i = 0; refusal == null; i++) {
-            refusal = entries.append(new RingCommand.Enter("r" + i, CLARA, "clara", 0, "", large))
+            refusal = entries.append(new EventCommand.Enter("r" + i, CLARA, "clara", 0, "", large))
                     .orElse(null);
         }
         assertThat(refusal).contains("the ledger is full");
@@ -124,26 +130,26 @@ class LedgerOfRingTest {
         lab.say(ofFormat18.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
         RingState restored = new RingState();
         restored.restore(ring.snapshot());
-        restored.apply(new RingCommand.Paddle("r4", DORA).toBytes());
+        restored.apply(new EventCommand.Paddle("r4", DORA).toBytes());
 
-        assertThat(restored.paddles().of(CLARA)).hasValue(501);
-        assertThat(restored.paddles().of(DORA)).hasValue(504);
+        assertThat(restored.event().paddles().of(CLARA)).hasValue(501);
+        assertThat(restored.event().paddles().of(DORA)).hasValue(504);
     }
 
     @Test
     void shouldSkipListedPaddlesOnlyForEntriesThatSaySo() throws MalformedException {
         List<Changes.Listed> list = List.of(new Changes.Listed(501, "Bo"), new Changes.Listed(502, "Cy"));
         enter("r1", Ledger.EMPTY.changes().guestList(list).get(0));
-        byte[] stored = new RingCommand.Paddle("r2", CLARA, KeptPaddles.NONE).toBytes();
+        byte[] stored = new EventCommand.Paddle("r2", CLARA, KeptPaddles.NONE).toBytes();
         assertThat(stored).asString(StandardCharsets.UTF_8).doesNotContain("reserveListed");
 
         lab.say(stored);
-        lab.say(new RingCommand.Paddle("r3", DORA));
+        lab.say(new EventCommand.Paddle("r3", DORA));
         RingState restored = new RingState();
         restored.restore(ring.snapshot());
 
-        assertThat(restored.paddles().of(CLARA)).hasValue(501);
-        assertThat(restored.paddles().of(DORA)).hasValue(503);
+        assertThat(restored.event().paddles().of(CLARA)).hasValue(501);
+        assertThat(restored.event().paddles().of(DORA)).hasValue(503);
         assertThat(restored.snapshot()).isEqualTo(ring.snapshot());
     }
 }

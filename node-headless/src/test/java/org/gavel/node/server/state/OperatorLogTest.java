@@ -3,7 +3,9 @@ package org.gavel.node.server.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.LongStream;
-import org.gavel.node.server.state.OperatorLog.Command;
+import org.gavel.node.server.state.access.AccessCommand;
+import org.gavel.node.server.state.access.OperatorLog;
+import org.gavel.node.server.state.access.OperatorLog.Command;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the ring's state records operators' commands. */
@@ -11,7 +13,7 @@ class OperatorLogTest {
     private final RingState ring = new RingState();
 
     private void write(Command command) {
-        assertThat(ring.apply(new RingCommand.Said(command).toBytes()).accepted())
+        assertThat(ring.apply(new AccessCommand.Said(command).toBytes()).accepted())
                 .isTrue();
     }
 
@@ -27,12 +29,12 @@ class OperatorLogTest {
         RingState copy = new RingState();
         copy.restore(ring.snapshot());
 
-        assertThat(copy.operators().all())
+        assertThat(copy.access().operators().all())
                 .hasSize(OperatorLog.KEPT_MAX)
                 .doesNotHaveDuplicates()
                 .startsWith(command(3))
                 .endsWith(command(OperatorLog.KEPT_MAX + 2))
-                .isEqualTo(ring.operators().all());
+                .isEqualTo(ring.access().operators().all());
     }
 
     @Test
@@ -42,7 +44,7 @@ class OperatorLogTest {
         RingState copy = new RingState();
         copy.restore(ring.snapshot());
 
-        assertThat(copy.operators().all()).singleElement().satisfies(command -> assertThat(
+        assertThat(copy.access().operators().all()).singleElement().satisfies(command -> assertThat(
                         command.operator().length() + command.text().length())
                 .isLessThanOrEqualTo(400));
     }

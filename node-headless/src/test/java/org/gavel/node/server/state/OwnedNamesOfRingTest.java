@@ -3,7 +3,10 @@ package org.gavel.node.server.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.gavel.node.server.state.OwnedNames.Owner;
+import org.gavel.node.server.state.access.AccessCommand;
+import org.gavel.node.server.state.access.OwnedNames;
+import org.gavel.node.server.state.access.OwnedNames.Owner;
+import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +18,7 @@ class OwnedNamesOfRingTest {
 
     private RingOutcome claim(String name, long uid, String key, boolean moved) {
         return state.apply(
-                new RingCommand.Name("r" + requests++, false, moved, new Owner(name, new Uid(uid), key)).toBytes());
+                new AccessCommand.Name("r" + requests++, false, moved, new Owner(name, new Uid(uid), key)).toBytes());
     }
 
     @Test
@@ -27,17 +30,17 @@ class OwnedNamesOfRingTest {
         RingState restored = new RingState();
         restored.restore(state.snapshot());
         for (RingState ring : new RingState[] {state, restored}) {
-            assertThat(ring.people().isOwnedByOther("ANNA", "phone")).isTrue();
-            assertThat(ring.people().isOwnedByOther(new Uid(1), "phone")).isTrue();
-            assertThat(ring.machines().of("anna"))
+            assertThat(ring.access().people().isOwnedByOther("ANNA", "phone")).isTrue();
+            assertThat(ring.access().people().isOwnedByOther(new Uid(1), "phone")).isTrue();
+            assertThat(ring.access().machines().of("anna"))
                     .as("node names are separate from people's names")
                     .isNull();
         }
         assertThat(claim("anna", 2, "phone", false).reason()).contains("another machine");
         assertThat(claim("bert", 1, "phone", false).reason()).contains("copied");
         assertThat(claim("anna", 2, "phone", true).accepted()).isTrue();
-        assertThat(state.people().isOwnedByOther("anna", "laptop")).isTrue();
-        assertThat(state.people().isOwnedByOther("anna b", "laptop"))
+        assertThat(state.access().people().isOwnedByOther("anna", "laptop")).isTrue();
+        assertThat(state.access().people().isOwnedByOther("anna b", "laptop"))
                 .as("the second name was not moved")
                 .isFalse();
     }
@@ -50,8 +53,8 @@ class OwnedNamesOfRingTest {
             assertThat(claim("bidder " + i, i + 1, "key " + i, false).accepted())
                     .isTrue();
         }
-        assertThat(state.people().of("bidder 0").key()).isEqualTo("key 0");
-        assertThat(state.people().of("bidder " + OwnedNames.NAMES_MAX)).isNull();
+        assertThat(state.access().people().of("bidder 0").key()).isEqualTo("key 0");
+        assertThat(state.access().people().of("bidder " + OwnedNames.NAMES_MAX)).isNull();
     }
 
     @Test

@@ -3,6 +3,11 @@ package org.gavel.node.server.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import org.gavel.node.server.state.command.RingOutcome;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.node.server.state.directory.ResultLimits;
+import org.gavel.node.server.state.event.EventCommand;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.auction.SaleTerms;
@@ -24,14 +29,14 @@ class ResultLimitsTest {
     private final RingState ring = lab.state;
     private int requests;
 
-    private RingCommand.Claim claim(String itemId) {
+    private DirectoryCommand.Claim claim(String itemId) {
         return RingLab.claim(itemId, "r" + ++requests, 2, 3, 4, 5);
     }
 
-    private RingCommand.Claim claimSale(String name) {
+    private DirectoryCommand.Claim claimSale(String name) {
         SaleTerms terms = new SaleTerms(SaleWay.LIVE, 60_000, 1_000, 5_000, 0, "€", Steps.USUAL);
-        RingCommand.Claim claim = claim(name);
-        RingCommand.Start start = new RingCommand.Start(
+        DirectoryCommand.Claim claim = claim(name);
+        DirectoryCommand.Start start = new DirectoryCommand.Start(
                 name,
                 claim.start().requestId(),
                 new Uid(1),
@@ -40,20 +45,20 @@ class ResultLimitsTest {
                 null,
                 null,
                 Item.ofSale(name, name, terms));
-        return new RingCommand.Claim(start, claim.members(), claim.acceptors());
+        return new DirectoryCommand.Claim(start, claim.members(), claim.acceptors());
     }
 
-    private static RingCommand.Claim ofOldLog(RingCommand.Claim claim) {
-        return new RingCommand.Claim(claim.start(), claim.members(), claim.acceptors(), false);
+    private static DirectoryCommand.Claim ofOldLog(DirectoryCommand.Claim claim) {
+        return new DirectoryCommand.Claim(claim.start(), claim.members(), claim.acceptors(), false);
     }
 
-    private String run(RingCommand.Claim claim, boolean sold) {
+    private String run(DirectoryCommand.Claim claim, boolean sold) {
         RingOutcome claimed = lab.say(claim);
         assertThat(claimed.accepted()).as(claimed.reason()).isTrue();
         String result = SaleRecord.with(RingLab.closed(sold), claim.start().sale() == null ? "" : RECORD);
-        assertThat(lab.say(new RingCommand.Settle(claimed.auctionId(), result)).accepted())
+        assertThat(lab.say(new DirectoryCommand.Settle(claimed.auctionId(), result)).accepted())
                 .isTrue();
-        lab.say(new RingCommand.Freed(claimed.auctionId()));
+        lab.say(new DirectoryCommand.Freed(claimed.auctionId()));
         return claimed.auctionId();
     }
 
@@ -66,7 +71,7 @@ class ResultLimitsTest {
     private RingOutcome sellOnPaper(String auctionId) {
         Change change = new Change.Correction(
                 new Hammer(auctionId, "lamp", 0, Uid.NOBODY, 0), Bidder.inTheRoom(auctionId, 13, ""), 80_00L);
-        return lab.say(new RingCommand.Enter("r" + ++requests, new Uid(1), "clara", 0, "on paper", change));
+        return lab.say(new EventCommand.Enter("r" + ++requests, new Uid(1), "clara", 0, "on paper", change));
     }
 
     @Test
@@ -82,10 +87,10 @@ class ResultLimitsTest {
 
         runUnsold(3);
 
-        assertThat(ring.auctions())
+        assertThat(ring.directory().auctions())
                 .extracting(DirectoryEntry::auctionId)
                 .containsExactly(sold, sale, corrected, "globe-8", "globe-9");
-        assertThat(ring.auctionsForgotten()).isZero();
+        assertThat(ring.directory().auctionsForgotten()).isZero();
     }
 
     @Test
@@ -98,12 +103,12 @@ class ResultLimitsTest {
 
     @Test
     void shouldRefuseAStartOnceItHoldsTheMostBilledAuctions() {
-        ring.availableItems().stream().limit(LIMITS.billedMax()).forEach(item -> run(claim(item.id()), true));
-        RingCommand.Claim next = claim("mirror");
+        ring.items().available().stream().limit(LIMITS.billedMax()).forEach(item -> run(claim(item.id()), true));
+        DirectoryCommand.Claim next = claim("mirror");
 
-        assertThat(ring.startRefusal(next.start())).get().asString().contains("limit of 4", "new event");
+        assertThat(ring.directory().startRefusal(next.start())).get().asString().contains("limit of 4", "new event");
         assertThat(lab.say(next).accepted()).isFalse();
-        assertThat(ring.auctions()).hasSize(LIMITS.billedMax());
+        assertThat(ring.directory().auctions()).hasSize(LIMITS.billedMax());
     }
 
     @Test
@@ -111,7 +116,7 @@ class ResultLimitsTest {
         run(claimSale("spring"), false);
         run(claimSale("summer"), false);
 
-        assertThat(ring.auctions()).noneMatch(DirectoryEntry::lacksLots);
+        assertThat(ring.directory().auctions()).noneMatch(DirectoryEntry::lacksLots);
         assertThat(lab.say(claimSale("autumn")).reason()).contains("no room for the lots");
         assertThat(lab.say(claim("lamp")).accepted()).isTrue();
     }
@@ -122,11 +127,11 @@ class ResultLimitsTest {
         run(ofOldLog(claimSale("spring")), false);
         run(ofOldLog(claimSale("summer")), false);
 
-        assertThat(ring.auctions()).extracting(DirectoryEntry::lacksLots).containsExactly(true, false);
-        assertThat(ring.auctionsForgotten()).isOne();
+        assertThat(ring.directory().auctions()).extracting(DirectoryEntry::lacksLots).containsExactly(true, false);
+        assertThat(ring.directory().auctionsForgotten()).isOne();
         assertThat(ring.snapshot()).asString(StandardCharsets.UTF_8).doesNotContain("unbilledForgotten");
         runUnsold(3);
-        assertThat(ring.auctionsForgotten()).as("the warning stays").isOne();
-        assertThat(ring.auction("summer-3")).isPresent();
+        assertThat(ring.directory().auctionsForgotten()).as("the warning stays").isOne();
+        assertThat(ring.directory().auction("summer-3")).isPresent();
     }
 }

@@ -5,6 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.server.membership.ViewPayload;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.command.RingOutcome;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.ResultLimits;
+import org.gavel.node.server.state.items.ItemCommand;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.identity.Address;
@@ -64,7 +69,7 @@ final class RingLab {
     static RingLab of(int size, ResultLimits limits) {
         RingLab lab = new RingLab(limits);
         lab.install(ring(size));
-        lab.say(new RingCommand.Catalogue(ItemCatalogue.samples().items()));
+        lab.say(new ItemCommand.Catalogue(ItemCatalogue.samples().items()));
         return lab;
     }
 
@@ -92,9 +97,9 @@ final class RingLab {
         }
     }
 
-    static RingCommand.Claim claim(String itemId, String requestId, int... nodes) {
+    static DirectoryCommand.Claim claim(String itemId, String requestId, int... nodes) {
         List<Acceptor> acceptors = nodes(nodes).stream().limit(3).map(n -> new Acceptor(n, 500 + n.uid().value())).toList();
-        return new RingCommand.Claim(new RingCommand.Start(itemId, requestId, new Uid(0xc1), "Mika", 60_000, null, null, null), nodes(nodes), acceptors);
+        return new DirectoryCommand.Claim(new DirectoryCommand.Start(itemId, requestId, new Uid(0xc1), "Mika", 60_000, null, null, null), nodes(nodes), acceptors);
     }
 
     static String closed(boolean sold) {

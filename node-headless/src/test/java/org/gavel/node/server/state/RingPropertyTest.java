@@ -10,6 +10,12 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.gavel.node.TestProfile;
 import org.gavel.node.catalogue.ItemCatalogue;
+import org.gavel.node.server.state.command.RingOutcome;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.node.server.state.items.CatalogueItem;
+import org.gavel.node.server.state.items.ItemCommand;
+import org.gavel.node.server.state.items.ItemStatus;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
@@ -77,18 +83,18 @@ class RingPropertyTest {
 
     private static void check(RingState state, Map<String, String> soldIn) {
         Set<PeerId> busy = new HashSet<>();
-        for (DirectoryEntry entry : state.auctions()) {
+        for (DirectoryEntry entry : state.directory().auctions()) {
             if (entry.isBusy()) {
                 for (NodeRef node : entry.group().members()) {
                     assertThat(busy.add(node.peer())).as("one auction per node: " + node).isTrue();
                 }
             }
             if (!entry.stage().isOver()) {
-                CatalogueItem item = state.item(entry.itemId()).orElseThrow();
+                CatalogueItem item = state.items().item(entry.itemId()).orElseThrow();
                 assertThat(item.isClaimedBy(entry.auctionId())).as("an open auction holds its item").isTrue();
             }
         }
-        for (CatalogueItem item : state.items()) {
+        for (CatalogueItem item : state.items().all()) {
             String id = item.item().id();
             String before = soldIn.get(id);
             assertThat(before == null || item.status() == ItemStatus.SOLD && item.auctionId().equals(before)).as("sold once").isTrue();
@@ -97,7 +103,7 @@ class RingPropertyTest {
             }
             assertThat(item.auctionId().isEmpty()).isEqualTo(item.status() == ItemStatus.AVAILABLE);
         }
-        state.idleNodes().forEach(node -> assertThat(busy).doesNotContain(node.peer()));
+        state.duties().idleNodes().forEach(node -> assertThat(busy).doesNotContain(node.peer()));
     }
 
     private static RingView nextView(SplittableRandom random, RingView view) {
@@ -112,32 +118,32 @@ class RingPropertyTest {
         int first = 1 + random.nextInt(6);
         switch (random.nextInt(10)) {
             case 0 -> {
-                return new RingCommand.Catalogue(ItemCatalogue.samples().items()).toBytes();
+                return new ItemCommand.Catalogue(ItemCatalogue.samples().items()).toBytes();
             }
             case 1, 2, 3 -> {
                 return RingLab.claim(ITEMS[random.nextInt(4)], "r" + random.nextInt(60), first, first + 1, first + 2, first + 3).toBytes();
             }
             case 4 -> {
-                return new RingCommand.Activated(auctionId, random.nextInt(4), new Uid(first),
+                return new DirectoryCommand.Activated(auctionId, random.nextInt(4), new Uid(first),
                         random.nextBoolean() ? List.of() : List.of(new Uid(first), new Uid(1 + random.nextInt(9)))).toBytes();
             }
             case 5 -> {
-                return new RingCommand.Members(auctionId, RingLab.nodes(first, first + 1, 1 + random.nextInt(9))).toBytes();
+                return new DirectoryCommand.Members(auctionId, RingLab.nodes(first, first + 1, 1 + random.nextInt(9))).toBytes();
             }
             case 6 -> {
-                return (random.nextInt(3) == 0 ? new RingCommand.Elect(auctionId) : new RingCommand.Lapse(auctionId, "late")).toBytes();
+                return (random.nextInt(3) == 0 ? new DirectoryCommand.Elect(auctionId) : new DirectoryCommand.Lapse(auctionId, "late")).toBytes();
             }
             case 7 -> {
                 String result = random.nextInt(4) == 0 ? RingLab.cancelled() : RingLab.closed(random.nextInt(6) == 0);
-                return new RingCommand.Settle(auctionId, result).toBytes();
+                return new DirectoryCommand.Settle(auctionId, result).toBytes();
             }
             case 8 -> {
                 String requestId = (random.nextBoolean() ? "r" : "x") + random.nextInt(60);
-                return random.nextInt(3) == 0 ? new RingCommand.Refuse(requestId, "too few").toBytes()
-                        : random.nextBoolean() ? new RingCommand.Release(ITEMS[random.nextInt(4)], requestId).toBytes() : new RingCommand.Founded().toBytes();
+                return random.nextInt(3) == 0 ? new ClusterCommand.Refuse(requestId, "too few").toBytes()
+                        : random.nextBoolean() ? new DirectoryCommand.Release(ITEMS[random.nextInt(4)], requestId).toBytes() : new ClusterCommand.Founded().toBytes();
             }
             default -> {
-                return new RingCommand.Freed(auctionId).toBytes();
+                return new DirectoryCommand.Freed(auctionId).toBytes();
             }
         }
     }

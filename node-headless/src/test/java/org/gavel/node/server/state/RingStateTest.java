@@ -8,6 +8,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import org.gavel.node.server.membership.ViewPayload;
+import org.gavel.node.server.state.command.RequestAnswers;
+import org.gavel.node.server.state.command.RingOutcome;
+import org.gavel.node.server.state.directory.Assignment;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.ResultLimits;
+import org.gavel.node.server.state.items.CatalogueItem;
+import org.gavel.node.server.state.items.ItemCommand;
+import org.gavel.node.server.state.items.ItemStatus;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ring.Duty;
@@ -27,11 +36,11 @@ class RingStateTest {
     private final RingState ring = lab.state;
 
     private CatalogueItem item(String id) {
-        return ring.item(id).orElseThrow();
+        return ring.items().item(id).orElseThrow();
     }
 
     private void run(String auctionId, int active) {
-        assertThat(lab.say(new RingCommand.Activated(auctionId, 1, new Uid(active), List.of())).accepted()).isTrue();
+        assertThat(lab.say(new DirectoryCommand.Activated(auctionId, 1, new Uid(active), List.of())).accepted()).isTrue();
     }
 
     @Test
@@ -42,8 +51,8 @@ class RingStateTest {
         assertThat(second.auctionId()).isEqualTo("globe-2");
         assertThat(second.group()).as("no other ring has it").isEqualTo(RingLab.FOUNDATION + 3);
         assertThat(item("lamp")).isEqualTo(new CatalogueItem(item("lamp").item(), ItemStatus.CLAIMED, "lamp-1"));
-        assertThat(ring.availableItems()).extracting(Item::id).hasSize(10).doesNotContain("lamp", "globe");
-        assertThat(ring.auctionOfGroup(second.group()).orElseThrow().itemId()).isEqualTo("globe");
+        assertThat(ring.items().available()).extracting(Item::id).hasSize(10).doesNotContain("lamp", "globe");
+        assertThat(ring.directory().auctionOfGroup(second.group()).orElseThrow().itemId()).isEqualTo("globe");
     }
 
     @Test
@@ -52,8 +61,8 @@ class RingStateTest {
         RingOutcome again = lab.say(RingLab.claim("lamp", "r1", 6, 7, 8, 9));
         assertThat(again.accepted() && again.repeat()).isTrue();
         assertThat(again.auctionId()).isEqualTo("lamp-1");
-        assertThat(ring.auctions()).hasSize(1);
-        lab.say(new RingCommand.Settle("lamp-1", RingLab.closed(false)));
+        assertThat(ring.directory().auctions()).hasSize(1);
+        lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(false)));
         assertThat(lab.say(RingLab.claim("lamp", "r1", 6, 7, 8, 9)).state()).isEqualTo("finished");
     }
 
@@ -61,25 +70,25 @@ class RingStateTest {
     void shouldNeverSellAnItemTwice() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         assertThat(lab.say(RingLab.claim("lamp", "r2", 6, 7, 8, 9)).reason()).contains("'lamp'").contains("lamp-1");
-        lab.say(new RingCommand.Settle("lamp-1", RingLab.closed(true)));
+        lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true)));
         assertThat(item("lamp").status()).isEqualTo(ItemStatus.SOLD);
         assertThat(lab.say(RingLab.claim("lamp", "r3", 6, 7, 8, 9)).reason()).contains("was sold in lamp-1");
-        assertThat(lab.say(new RingCommand.Release("lamp", "x1")).reason()).contains("a sold item cannot be released");
+        assertThat(lab.say(new DirectoryCommand.Release("lamp", "x1")).reason()).contains("a sold item cannot be released");
         assertThat(item("lamp").status()).isEqualTo(ItemStatus.SOLD);
     }
 
     @Test
     void shouldNotLetALateResultOfALapsedOrReleasedAuctionTouchTheItem() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
-        lab.say(new RingCommand.Lapse("lamp-1", "nobody confirmed"));
+        lab.say(new DirectoryCommand.Lapse("lamp-1", "nobody confirmed"));
         assertThat(lab.say(RingLab.claim("lamp", "r2", 6, 7, 8, 9)).auctionId()).isEqualTo("lamp-2");
-        RingOutcome late = lab.say(new RingCommand.Settle("lamp-1", RingLab.closed(true)));
+        RingOutcome late = lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true)));
         assertThat(late.accepted()).isFalse();
         assertThat(item("lamp").auctionId()).isEqualTo("lamp-2");
         assertThat(item("lamp").status()).isEqualTo(ItemStatus.CLAIMED);
 
-        lab.say(new RingCommand.Release("lamp", "x2"));
-        assertThat(lab.say(new RingCommand.Settle("lamp-2", RingLab.closed(true))).accepted()).isFalse();
+        lab.say(new DirectoryCommand.Release("lamp", "x2"));
+        assertThat(lab.say(new DirectoryCommand.Settle("lamp-2", RingLab.closed(true))).accepted()).isFalse();
         assertThat(item("lamp").status()).isEqualTo(ItemStatus.AVAILABLE);
     }
 
@@ -87,7 +96,7 @@ class RingStateTest {
     void shouldOfferAnUnsoldItemAgain() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         run("lamp-1", 5);
-        assertThat(lab.say(new RingCommand.Settle("lamp-1", RingLab.closed(false))).state()).isEqualTo("finished");
+        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(false))).state()).isEqualTo("finished");
         assertThat(item("lamp").status()).isEqualTo(ItemStatus.AVAILABLE);
         assertThat(lab.say(RingLab.claim("lamp", "r2", 6, 7, 8, 9)).auctionId()).isEqualTo("lamp-2");
     }
@@ -95,52 +104,52 @@ class RingStateTest {
     @Test
     void shouldSettleOnceAndAcceptTheSameResultAgain() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
-        lab.say(new RingCommand.Settle("lamp-1", RingLab.closed(true)));
-        assertThat(lab.say(new RingCommand.Settle("lamp-1", RingLab.closed(true))).repeat()).isTrue();
-        assertThat(lab.say(new RingCommand.Settle("lamp-1", RingLab.closed(false))).accepted()).isFalse();
-        assertThat(ring.auction("lamp-1").orElseThrow().result()).isEqualTo(RingLab.closed(true));
+        lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true)));
+        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true))).repeat()).isTrue();
+        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(false))).accepted()).isFalse();
+        assertThat(ring.directory().auction("lamp-1").orElseThrow().result()).isEqualTo(RingLab.closed(true));
     }
 
     @Test
     void shouldKeepTheItemOfACancelledAuctionUntilAnOperatorReleasesIt() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         run("lamp-1", 5);
-        assertThat(lab.say(new RingCommand.Settle("lamp-1", RingLab.cancelled())).state()).isEqualTo("cancelled");
+        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.cancelled())).state()).isEqualTo("cancelled");
         assertThat(lab.say(RingLab.claim("lamp", "r2", 6, 7, 8, 9)).reason()).contains("lamp-1").contains("operator");
-        assertThat(lab.say(new RingCommand.Release("lamp", "x3")).accepted()).isTrue();
+        assertThat(lab.say(new DirectoryCommand.Release("lamp", "x3")).accepted()).isTrue();
         assertThat(item("lamp").status()).isEqualTo(ItemStatus.AVAILABLE);
-        assertThat(lab.say(new RingCommand.Release("lamp", "x4")).reason()).contains("already available");
-        assertThat(lab.say(new RingCommand.Release("sofa", "x5")).reason()).contains("no item 'sofa'");
+        assertThat(lab.say(new DirectoryCommand.Release("lamp", "x4")).reason()).contains("already available");
+        assertThat(lab.say(new DirectoryCommand.Release("sofa", "x5")).reason()).contains("no item 'sofa'");
     }
 
     /** Its answer may have been lost with the INM that gave it, and the item be somebody else's. */
     @Test
     void shouldReleaseOnceForOneRequest() throws MalformedException {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
-        assertThat(lab.say(new RingCommand.Release("lamp", "olga")).repeat()).isFalse();
+        assertThat(lab.say(new DirectoryCommand.Release("lamp", "olga")).repeat()).isFalse();
         lab.say(RingLab.claim("lamp", "r2", 6, 7, 8, 9));
         ring.restore(ring.snapshot());
-        RingOutcome again = lab.say(new RingCommand.Release("lamp", "olga"));
+        RingOutcome again = lab.say(new DirectoryCommand.Release("lamp", "olga"));
         assertThat(again).isEqualTo(new RingOutcome("release", true, "", 0, "", true, ""));
         assertThat(item("lamp").auctionId()).isEqualTo("lamp-2");
     }
 
     @Test
     void shouldRefuseForGoodWhatItHasRefused() throws MalformedException {
-        lab.say(new RingCommand.Refuse("r1", "too few nodes"));
+        lab.say(new ClusterCommand.Refuse("r1", "too few nodes"));
         ring.restore(ring.snapshot());
         assertThat(lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5)).reason()).isEqualTo("too few nodes");
         assertThat(ring.answerTo("r1")).hasValueSatisfying(a -> assertThat(a.accepted()).isFalse());
         assertThat(lab.say(RingLab.claim("lamp", "r2", 2, 3, 4, 5)).accepted()).isTrue();
-        assertThat(lab.say(new RingCommand.Refuse("r2", "too few nodes")).auctionId()).as("nor the other way round").isEqualTo("lamp-1");
+        assertThat(lab.say(new ClusterCommand.Refuse("r2", "too few nodes")).auctionId()).as("nor the other way round").isEqualTo("lamp-1");
     }
 
     @Test
     void shouldForgetTheOldestAnswers() {
-        lab.say(new RingCommand.Refuse("r0", "x".repeat(RequestAnswers.REASON_CHARS_MAX + 1)));
+        lab.say(new ClusterCommand.Refuse("r0", "x".repeat(RequestAnswers.REASON_CHARS_MAX + 1)));
         assertThat(ring.answerTo("r0").orElseThrow().reason()).hasSizeLessThan(100);
         for (int i = 1; i <= RequestAnswers.KEPT_MAX; i++) {
-            lab.say(new RingCommand.Refuse("r" + i, "too few nodes"));
+            lab.say(new ClusterCommand.Refuse("r" + i, "too few nodes"));
         }
         assertThat(ring.answerTo("r0")).isEmpty();
         assertThat(ring.answerTo("r1")).isPresent();
@@ -150,9 +159,9 @@ class RingStateTest {
     void shouldNotTakeAVoidCloseForAResult() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         String early = "{\"type\":\"close\",\"result\":\"void\",\"reason\":\"too early\"}";
-        assertThat(lab.say(new RingCommand.Settle("lamp-1", early)).reason()).contains("is not an auction result");
-        assertThat(lab.say(new RingCommand.Settle("lamp-1", "{")).accepted()).isFalse();
-        assertThat(ring.auction("lamp-1").orElseThrow().stage()).isEqualTo(AuctionStage.ASSIGNED);
+        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", early)).reason()).contains("is not an auction result");
+        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", "{")).accepted()).isFalse();
+        assertThat(ring.directory().auction("lamp-1").orElseThrow().stage()).isEqualTo(AuctionStage.ASSIGNED);
     }
 
     @Test
@@ -164,20 +173,20 @@ class RingStateTest {
         assertThat(lab.say(RingLab.claim("globe", "r5", 6, 6, 7, 8)).reason()).contains("twice");
         assertThat(lab.say(RingLab.claim("globe", "r6")).reason()).contains("1 to 4 nodes");
         assertThat(item("globe").status()).isEqualTo(ItemStatus.AVAILABLE);
-        assertThat(ring.auctions()).as("refused claims use up no number").hasSize(1);
+        assertThat(ring.directory().auctions()).as("refused claims use up no number").hasSize(1);
         assertThat(lab.say(RingLab.claim("globe", "r7", 6, 7, 8, 9)).auctionId()).isEqualTo("globe-2");
     }
 
     @Test
     void shouldRefuseWhatCannotBeAuctioned() {
         assertThat(lab.say(RingLab.claim("sofa", "r", 2, 3, 4, 5)).reason()).contains("no item 'sofa'").contains("list");
-        RingCommand.Claim good = RingLab.claim("lamp", "r", 2, 3, 4, 5);
-        for (RingCommand.Start start : List.of(
-                new RingCommand.Start("lamp", "a", Uid.NOBODY, "x", 0, null, null, null),
-                new RingCommand.Start("lamp", "b", Uid.NOBODY, "x", 1, -1L, null, null),
-                new RingCommand.Start("lamp", "c", Uid.NOBODY, "x", 1, null, -1L, null),
-                new RingCommand.Start("lamp", "d", Uid.NOBODY, "x\u001b", 1, null, null, null))) {
-            RingOutcome outcome = lab.say(new RingCommand.Claim(start, good.members(), good.acceptors()));
+        DirectoryCommand.Claim good = RingLab.claim("lamp", "r", 2, 3, 4, 5);
+        for (DirectoryCommand.Start start : List.of(
+                new DirectoryCommand.Start("lamp", "a", Uid.NOBODY, "x", 0, null, null, null),
+                new DirectoryCommand.Start("lamp", "b", Uid.NOBODY, "x", 1, -1L, null, null),
+                new DirectoryCommand.Start("lamp", "c", Uid.NOBODY, "x", 1, null, -1L, null),
+                new DirectoryCommand.Start("lamp", "d", Uid.NOBODY, "x\u001b", 1, null, null, null))) {
+            RingOutcome outcome = lab.say(new DirectoryCommand.Claim(start, good.members(), good.acceptors()));
             assertThat(outcome.accepted()).isFalse();
             assertThat(outcome.reason()).isNotEmpty();
         }
@@ -186,10 +195,10 @@ class RingStateTest {
 
     @Test
     void shouldAuctionAtThePricesOfTheStart() {
-        RingCommand.Claim good = RingLab.claim("lamp", "r", 2, 3, 4, 5);
-        RingCommand.Start start = new RingCommand.Start("lamp", "r", new Uid(7), "Mika", 5_000, 1_00L, 9_00L, null);
-        lab.say(new RingCommand.Claim(start, good.members(), good.acceptors()));
-        Assignment assignment = ring.auction("lamp-1").orElseThrow().assignment();
+        DirectoryCommand.Claim good = RingLab.claim("lamp", "r", 2, 3, 4, 5);
+        DirectoryCommand.Start start = new DirectoryCommand.Start("lamp", "r", new Uid(7), "Mika", 5_000, 1_00L, 9_00L, null);
+        lab.say(new DirectoryCommand.Claim(start, good.members(), good.acceptors()));
+        Assignment assignment = ring.directory().auction("lamp-1").orElseThrow().assignment();
         assertThat(assignment.item().startPriceCents()).isEqualTo(1_00);
         assertThat(assignment.item().reserveCents()).isEqualTo(9_00L);
         assertThat(item("lamp").item().startPriceCents()).as("the catalogue keeps its own").isEqualTo(40_00);
@@ -198,27 +207,27 @@ class RingStateTest {
     @Test
     void shouldDeriveDutiesFromViewAndDirectory() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
-        assertThat(ring.dutyOf(new Uid(5))).as("before an active is known").isEqualTo(Duty.FOLLOWER);
+        assertThat(ring.duties().dutyOf(new Uid(5))).as("before an active is known").isEqualTo(Duty.FOLLOWER);
         run("lamp-1", 5);
-        assertThat(ring.dutyOf(new Uid(1))).isEqualTo(Duty.INM);
-        assertThat(ring.dutyOf(new Uid(5))).isEqualTo(Duty.ACTIVE);
-        assertThat(ring.dutyOf(new Uid(2))).isEqualTo(Duty.FOLLOWER);
-        assertThat(ring.dutyOf(new Uid(6))).isEqualTo(Duty.IDLE);
-        assertThat(ring.idleNodes()).isEqualTo(RingLab.nodes(6, 7, 8, 9));
-        assertThat(ring.auctionOf(new Uid(2)).orElseThrow().auctionId()).isEqualTo("lamp-1");
+        assertThat(ring.duties().dutyOf(new Uid(1))).isEqualTo(Duty.INM);
+        assertThat(ring.duties().dutyOf(new Uid(5))).isEqualTo(Duty.ACTIVE);
+        assertThat(ring.duties().dutyOf(new Uid(2))).isEqualTo(Duty.FOLLOWER);
+        assertThat(ring.duties().dutyOf(new Uid(6))).isEqualTo(Duty.IDLE);
+        assertThat(ring.duties().idleNodes()).isEqualTo(RingLab.nodes(6, 7, 8, 9));
+        assertThat(ring.duties().auctionOf(new Uid(2)).orElseThrow().auctionId()).isEqualTo("lamp-1");
     }
 
     @Test
     void shouldFreeNodesOnlyAfterTheEnd() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         run("lamp-1", 5);
-        assertThat(lab.say(new RingCommand.Freed("lamp-1")).reason()).contains("needed");
-        lab.say(new RingCommand.Settle("lamp-1", RingLab.closed(true)));
-        assertThat(ring.dutyOf(new Uid(2))).as("keeps its log until it is freed").isEqualTo(Duty.FOLLOWER);
-        assertThat(lab.say(new RingCommand.Freed("lamp-1")).accepted()).isTrue();
-        assertThat(lab.say(new RingCommand.Freed("lamp-1")).repeat()).isTrue();
-        assertThat(ring.idleNodes()).hasSize(8);
-        assertThat(ring.auction("lamp-1").orElseThrow().group().active()).isEqualTo(new Uid(5));
+        assertThat(lab.say(new DirectoryCommand.Freed("lamp-1")).reason()).contains("needed");
+        lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true)));
+        assertThat(ring.duties().dutyOf(new Uid(2))).as("keeps its log until it is freed").isEqualTo(Duty.FOLLOWER);
+        assertThat(lab.say(new DirectoryCommand.Freed("lamp-1")).accepted()).isTrue();
+        assertThat(lab.say(new DirectoryCommand.Freed("lamp-1")).repeat()).isTrue();
+        assertThat(ring.duties().idleNodes()).hasSize(8);
+        assertThat(ring.directory().auction("lamp-1").orElseThrow().group().active()).isEqualTo(new Uid(5));
     }
 
     /** It was elected INM while the ring took it for idle, and leads an auction all the same. */
@@ -227,76 +236,76 @@ class RingStateTest {
         assertThat(lab.say(RingLab.claim("globe", "r2", 1, 6, 7)).reason()).contains("is the manager");
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         run("lamp-1", 5);
-        assertThat(lab.say(new RingCommand.Members("lamp-1", RingLab.nodes(3, 4, 5, 1))).accepted()).isTrue();
-        assertThat(ring.auctionOf(new Uid(1))).isPresent();
+        assertThat(lab.say(new DirectoryCommand.Members("lamp-1", RingLab.nodes(3, 4, 5, 1))).accepted()).isTrue();
+        assertThat(ring.duties().auctionOf(new Uid(1))).isPresent();
     }
 
     @Test
     void shouldNotReserveANodeOfAnotherAuction() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4));
         lab.say(RingLab.claim("globe", "r2", 5, 6, 7));
-        assertThat(lab.say(new RingCommand.Members("lamp-1", RingLab.nodes(2, 3, 4, 5))).reason()).contains("globe-2");
-        assertThat(lab.say(new RingCommand.Activated("lamp-1", 1, new Uid(2), List.of(new Uid(2), new Uid(6)))).reason()).contains("globe-2");
+        assertThat(lab.say(new DirectoryCommand.Members("lamp-1", RingLab.nodes(2, 3, 4, 5))).reason()).contains("globe-2");
+        assertThat(lab.say(new DirectoryCommand.Activated("lamp-1", 1, new Uid(2), List.of(new Uid(2), new Uid(6)))).reason()).contains("globe-2");
     }
 
     @Test
     void shouldKeepMembersThatLeftTheViewUntilTheyAreReplaced() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         lab.install(ring.view().without(Set.of(new Uid(2))).next(1, new Uid(1)));
-        assertThat(ring.auction("lamp-1").orElseThrow().group().contains(new Uid(2))).isTrue();
-        assertThat(lab.say(new RingCommand.Members("lamp-1", RingLab.nodes(2, 3, 4, 5, 6))).accepted()).as("known ones may stay").isTrue();
+        assertThat(ring.directory().auction("lamp-1").orElseThrow().group().contains(new Uid(2))).isTrue();
+        assertThat(lab.say(new DirectoryCommand.Members("lamp-1", RingLab.nodes(2, 3, 4, 5, 6))).accepted()).as("known ones may stay").isTrue();
     }
 
     @Test
     void shouldCallARestartedNodeIdle() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         lab.install(ring.view().with(List.of(new Member(RingLab.node(2, 2), 9))).next(1, new Uid(1)));
-        assertThat(ring.dutyOf(new Uid(2))).isEqualTo(Duty.IDLE);
-        assertThat(ring.idleNodes()).contains(RingLab.node(2, 2));
+        assertThat(ring.duties().dutyOf(new Uid(2))).isEqualTo(Duty.IDLE);
+        assertThat(ring.duties().idleNodes()).contains(RingLab.node(2, 2));
     }
 
     @Test
     void shouldLapseOnlyAnAssignment() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         run("lamp-1", 5);
-        assertThat(lab.say(new RingCommand.Lapse("lamp-1", "late")).reason()).contains("running");
+        assertThat(lab.say(new DirectoryCommand.Lapse("lamp-1", "late")).reason()).contains("running");
         lab.say(RingLab.claim("globe", "r2", 6, 7, 8, 9));
-        assertThat(lab.say(new RingCommand.Lapse("globe-2", "nobody confirmed")).accepted()).isTrue();
-        assertThat(lab.say(new RingCommand.Lapse("globe-2", "nobody confirmed")).repeat()).isTrue();
+        assertThat(lab.say(new DirectoryCommand.Lapse("globe-2", "nobody confirmed")).accepted()).isTrue();
+        assertThat(lab.say(new DirectoryCommand.Lapse("globe-2", "nobody confirmed")).repeat()).isTrue();
         assertThat(item("globe").status()).isEqualTo(ItemStatus.AVAILABLE);
-        assertThat(ring.idleNodes()).hasSize(4);
-        assertThat(lab.say(new RingCommand.Activated("globe-2", 9, new Uid(9), List.of())).reason()).contains("lapsed");
+        assertThat(ring.duties().idleNodes()).hasSize(4);
+        assertThat(lab.say(new DirectoryCommand.Activated("globe-2", 9, new Uid(9), List.of())).reason()).contains("lapsed");
     }
 
     /** The INM may have seen no election when it proposed the lapse, and have let them elect one entry before it. */
     @Test
     void shouldNotLapseWhatItsNodesMayHaveOpened() throws MalformedException {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
-        assertThat(lab.say(new RingCommand.Elect("lamp-1")).state()).isEqualTo("electing");
+        assertThat(lab.say(new DirectoryCommand.Elect("lamp-1")).state()).isEqualTo("electing");
         ring.restore(ring.snapshot());
-        assertThat(lab.say(new RingCommand.Elect("lamp-1")).repeat()).isTrue();
-        assertThat(lab.say(new RingCommand.Lapse("lamp-1", "too few answered")).reason()).contains("is electing; only an auction that has not begun can lapse");
+        assertThat(lab.say(new DirectoryCommand.Elect("lamp-1")).repeat()).isTrue();
+        assertThat(lab.say(new DirectoryCommand.Lapse("lamp-1", "too few answered")).reason()).contains("is electing; only an auction that has not begun can lapse");
         assertThat(item("lamp").status()).isEqualTo(ItemStatus.CLAIMED);
 
         lab.say(RingLab.claim("globe", "r2", 6, 7, 8, 9));
-        assertThat(lab.say(new RingCommand.Lapse("globe-2", "too few answered")).state()).isEqualTo("lapsed");
-        assertThat(lab.say(new RingCommand.Elect("globe-2")).reason()).as("nor the other way round").contains("lapsed");
+        assertThat(lab.say(new DirectoryCommand.Lapse("globe-2", "too few answered")).state()).isEqualTo("lapsed");
+        assertThat(lab.say(new DirectoryCommand.Elect("globe-2")).reason()).as("nor the other way round").contains("lapsed");
     }
 
     @Test
     void shouldTakeOnlyTheFirstCatalogue() {
         Item item = new Item("sofa", "Sofa", null, 1, 1, null);
-        assertThat(lab.say(new RingCommand.Catalogue(List.of(item))).accepted()).isFalse();
-        assertThat(ring.items()).hasSize(12);
+        assertThat(lab.say(new ItemCommand.Catalogue(List.of(item))).accepted()).isFalse();
+        assertThat(ring.items().all()).hasSize(12);
         RingLab fresh = new RingLab();
-        assertThat(fresh.say(new RingCommand.Catalogue(List.of(item, item))).reason()).contains("already used by an earlier item");
-        assertThat(fresh.state.hasCatalogue()).isFalse();
+        assertThat(fresh.say(new ItemCommand.Catalogue(List.of(item, item))).reason()).contains("already used by an earlier item");
+        assertThat(fresh.state.items().hasCatalogue()).isFalse();
     }
 
     @Test
     void shouldRememberFoundingAndSales() {
         assertThat(ring.founded()).isFalse();
-        lab.say(new RingCommand.Founded());
+        lab.say(new ClusterCommand.Founded());
         assertThat(ring.founded()).isTrue();
         assertThat(ring.hasUsersData()).isFalse();
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
@@ -305,7 +314,7 @@ class RingStateTest {
 
     @Test
     void shouldEitherDissolveOrSellButNeverBoth() throws MalformedException {
-        assertThat(lab.say(new RingCommand.Dissolve("the other is larger")).accepted()).isTrue();
+        assertThat(lab.say(new ClusterCommand.Dissolve("the other is larger")).accepted()).isTrue();
         RingState copy = new RingState();
         copy.restore(ring.snapshot());
         assertThat(copy.dissolved()).isTrue();
@@ -314,7 +323,7 @@ class RingStateTest {
 
         RingLab other = RingLab.of(9);
         other.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
-        assertThat(other.say(new RingCommand.Dissolve("the other is larger")).reason()).contains("has held auctions");
+        assertThat(other.say(new ClusterCommand.Dissolve("the other is larger")).reason()).contains("has held auctions");
         assertThat(other.state.dissolved()).isFalse();
         assertThat(other.say(RingLab.claim("globe", "r2", 6, 7, 8, 9)).accepted()).isTrue();
     }
@@ -351,13 +360,13 @@ class RingStateTest {
         int rounds = OVER_MAX + 5;
         for (int i = 1; i <= rounds; i++) {
             assertThat(lab.say(RingLab.claim("lamp", "r" + i, 2, 3, 4, 5)).auctionId()).isEqualTo("lamp-" + i);
-            lab.say(new RingCommand.Settle("lamp-" + i, RingLab.closed(false)));
-            lab.say(new RingCommand.Freed("lamp-" + i));
+            lab.say(new DirectoryCommand.Settle("lamp-" + i, RingLab.closed(false)));
+            lab.say(new DirectoryCommand.Freed("lamp-" + i));
         }
-        assertThat(ring.auctions()).hasSize(OVER_MAX);
-        assertThat(ring.auction("lamp-5")).isEmpty();
-        assertThat(ring.auctionOfRequest("r5")).isEmpty();
-        assertThat(ring.auctionOfRequest("r6")).isPresent();
+        assertThat(ring.directory().auctions()).hasSize(OVER_MAX);
+        assertThat(ring.directory().auction("lamp-5")).isEmpty();
+        assertThat(ring.directory().auctionOfRequest("r5")).isEmpty();
+        assertThat(ring.directory().auctionOfRequest("r6")).isPresent();
         assertThat(lab.say(RingLab.claim("lamp", "new", 2, 3, 4, 5)).auctionId()).as("numbers go on").isEqualTo("lamp-" + (rounds + 1));
     }
 
@@ -367,15 +376,15 @@ class RingStateTest {
         lab.say(RingLab.claim("lamp", "long", 2, 3, 4, 5));
         for (int i = 2; i <= OVER_MAX + 5; i++) {
             lab.say(RingLab.claim("globe", "r" + i, 6, 7, 8, 9));
-            lab.say(new RingCommand.Settle("globe-" + i, RingLab.closed(false)));
-            lab.say(new RingCommand.Freed("globe-" + i));
+            lab.say(new DirectoryCommand.Settle("globe-" + i, RingLab.closed(false)));
+            lab.say(new DirectoryCommand.Freed("globe-" + i));
         }
-        lab.say(new RingCommand.Settle("lamp-1", RingLab.closed(true)));
-        assertThat(ring.auction("lamp-1")).as("settled").isPresent();
+        lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true)));
+        assertThat(ring.directory().auction("lamp-1")).as("settled").isPresent();
         assertThat(lab.say(RingLab.claim("globe", "busy", 5, 6, 7, 8)).reason()).as("its nodes serve it still").contains("lamp-1");
-        lab.say(new RingCommand.Freed("lamp-1"));
-        assertThat(ring.auction("lamp-1")).as("it has a buyer").isPresent();
-        assertThat(ring.auctions()).hasSize(OVER_MAX + 1);
+        lab.say(new DirectoryCommand.Freed("lamp-1"));
+        assertThat(ring.directory().auction("lamp-1")).as("it has a buyer").isPresent();
+        assertThat(ring.directory().auctions()).hasSize(OVER_MAX + 1);
     }
 
     @Test

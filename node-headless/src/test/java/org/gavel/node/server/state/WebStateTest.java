@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.command.RingOutcome;
+import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.WebChange;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bidder;
@@ -31,7 +35,7 @@ class WebStateTest {
     private int requests;
 
     private RingOutcome change(WebChange change) {
-        return lab.say(new RingCommand.Web("r" + requests++, change));
+        return lab.say(new EventCommand.Web("r" + requests++, change));
     }
 
     private RingOutcome checkIn(int number, String name) {
@@ -55,7 +59,7 @@ class WebStateTest {
     }
 
     private WebDirectory read(WebDirectory known) throws MalformedException {
-        byte[] sent = JsonFields.bytes(ring.webPage(known.position()).toJson());
+        byte[] sent = JsonFields.bytes(ring.event().webPage(known.position()).toJson());
         assertThat(sent.length).isLessThan(MessageCodec.MESSAGE_BYTES_MAX / 2);
         DirectoryPage page = DirectoryPage.fromJson(JsonFields.parse(sent, "the page"));
         return page.more() ? read(known.with(page)) : known.with(page);
@@ -74,12 +78,12 @@ class WebStateTest {
         }
         WebDirectory directory = read(WebDirectory.EMPTY);
         assertThat(directory.guests()).hasSize(WebLimits.GUESTS_MAX);
-        assertThat(JsonFields.bytes(ring.webPage(directory.position()).toJson()))
+        assertThat(JsonFields.bytes(ring.event().webPage(directory.position()).toJson()))
                 .hasSizeLessThan(100);
         assertThat(read(directory)).isSameAs(directory);
 
         change(new WebChange.Block(600, true));
-        assertThat(ring.webPage(directory.position()).guests())
+        assertThat(ring.event().webPage(directory.position()).guests())
                 .extracting(WebGuest::paddle)
                 .containsExactly(600);
         assertThat(read(directory).guests()).isEqualTo(read(WebDirectory.EMPTY).guests());
@@ -90,9 +94,9 @@ class WebStateTest {
         for (int i = 0; i < WebLimits.TOKENS_PER_GUEST_MAX; i++) {
             addTokens(13);
         }
-        Position before = ring.webPage(Position.START).next();
+        Position before = ring.event().webPage(Position.START).next();
         assertThat(addTokens(12, 13).reason()).contains("paddle 13 already has 32");
-        assertThat(ring.webPage(Position.START).next()).isEqualTo(before);
+        assertThat(ring.event().webPage(Position.START).next()).isEqualTo(before);
         change(new WebChange.SignOut(13));
         assertThat(addTokens(12, 13).accepted()).isTrue();
     }
@@ -106,9 +110,9 @@ class WebStateTest {
         RingState restored = new RingState();
         restored.restore(ring.snapshot());
 
-        assertThat(restored.web().secrets().contacts().of(501).phone()).isEqualTo("5550123");
-        assertThat(restored.web().secrets().accepts(501, code)).isTrue();
-        assertThat(ring.webPage(Position.START).toJson().toString())
+        assertThat(restored.event().web().secrets().contacts().of(501).phone()).isEqualTo("5550123");
+        assertThat(restored.event().web().secrets().accepts(501, code)).isTrue();
+        assertThat(ring.event().webPage(Position.START).toJson().toString())
                 .contains("Anna")
                 .doesNotContain("5550123", "K7PQ");
     }
@@ -125,17 +129,17 @@ class WebStateTest {
         assertThat(change(new WebChange.CodeSignIn(501, code, Tokens.hash("thief")))
                         .accepted())
                 .isFalse();
-        assertThat(ring.web().secrets().code(501)).isEmpty();
+        assertThat(ring.event().web().secrets().code(501)).isEmpty();
     }
 
     @Test
     void shouldNotRepeatABlockThatWasLiftedSince() {
         checkIn(1, "Anna");
-        RingCommand block = new RingCommand.Web("block", new WebChange.Block(501, true));
+        RingCommand block = new EventCommand.Web("block", new WebChange.Block(501, true));
         lab.say(block);
         change(new WebChange.Block(501, false));
         assertThat(lab.say(block).repeat()).isTrue();
-        assertThat(ring.web().guest(new Uid(1)).orElseThrow().blocked()).isFalse();
+        assertThat(ring.event().web().guest(new Uid(1)).orElseThrow().blocked()).isFalse();
     }
 
     @Test
@@ -153,11 +157,11 @@ class WebStateTest {
     @Test
     void shouldNotSetAClientBackButStartAgainInALaterEpoch() {
         checkIn(1, "Anna");
-        Position here = ring.webPage(Position.START).next();
+        Position here = ring.event().webPage(Position.START).next();
         for (Position ahead : List.of(
                 new Position(here.foundation(), here.epoch(), 9),
                 new Position(here.foundation(), here.epoch() + 1, 0))) {
-            assertThat(ring.webPage(ahead)).isEqualTo(DirectoryPage.unchanged(ahead));
+            assertThat(ring.event().webPage(ahead)).isEqualTo(DirectoryPage.unchanged(ahead));
         }
         for (Position stale : List.of(
                 new Position(here.foundation(), here.epoch() - 1, 9),
@@ -165,7 +169,7 @@ class WebStateTest {
             WebGuest lost = new WebGuest(new Uid(7), 507, "Lost", false, List.of());
             WebDirectory known = WebDirectory.EMPTY.with(
                     new DirectoryPage(stale, false, List.of(lost), List.of(), List.of(), List.of()));
-            assertThat(known.with(ring.webPage(stale)).guests())
+            assertThat(known.with(ring.event().webPage(stale)).guests())
                     .extracting(WebGuest::name)
                     .containsExactly("Anna");
         }
@@ -183,7 +187,7 @@ class WebStateTest {
         change(new WebChange.Withdraw(node.uid()));
         RingState restored = new RingState();
         restored.restore(ring.snapshot());
-        assertThat(restored.webPage(Position.START).earlierUrls())
+        assertThat(restored.event().webPage(Position.START).earlierUrls())
                 .containsExactly("http://a:4", "http://a:6", "http://a:5", "http://a:3");
     }
 
@@ -192,12 +196,12 @@ class WebStateTest {
         assertThat(announce(RingLab.node(1)).accepted()).isTrue();
         assertThat(ring.hasUsersData()).isFalse();
         checkIn(1, "Anna");
-        assertThat(lab.say(new RingCommand.Dissolve("")).accepted()).isFalse();
+        assertThat(lab.say(new ClusterCommand.Dissolve("")).accepted()).isFalse();
     }
 
     @Test
     void shouldCheckNobodyInToADissolvedRing() {
-        lab.say(new RingCommand.Dissolve(""));
+        lab.say(new ClusterCommand.Dissolve(""));
         assertThat(checkIn(1, "Anna").reason()).contains("merging");
     }
 
@@ -209,20 +213,20 @@ class WebStateTest {
         setPictures(1, 2, "a".repeat(32));
         announce(RingLab.node(1));
         Change naming = new Change.Naming(List.of(new Change.NewName(new Bidder("", new Uid(1), 501, "Ana"), "Anna")));
-        lab.say(new RingCommand.Enter("name", new Uid(9), "clara", 0, "", naming));
+        lab.say(new EventCommand.Enter("name", new Uid(9), "clara", 0, "", naming));
         RingState restored = new RingState();
         restored.restore(ring.snapshot());
 
         List<String> names = new ArrayList<>();
         for (RingCommand next : List.of(
-                new RingCommand.Web(
+                new EventCommand.Web(
                         "again", new WebChange.CheckIn(new Uid(2), "Ben", Tokens.hash("guest 1"), GuestContact.NONE)),
-                new RingCommand.Enter("undo", new Uid(9), "clara", 0, "", new Change.Reversal(1)),
-                new RingCommand.Erase("erase", "e1"))) {
+                new EventCommand.Enter("undo", new Uid(9), "clara", 0, "", new Change.Reversal(1)),
+                new ClusterCommand.Erase("erase", "e1"))) {
             assertThat(restored.apply(next.toBytes())).isEqualTo(ring.apply(next.toBytes()));
             assertThat(restored.snapshot()).isEqualTo(ring.snapshot());
-            assertThat(restored.webPage(Position.START)).isEqualTo(ring.webPage(Position.START));
-            names.add(restored.web().guest(new Uid(1)).orElseThrow().name());
+            assertThat(restored.event().webPage(Position.START)).isEqualTo(ring.event().webPage(Position.START));
+            names.add(restored.event().web().guest(new Uid(1)).orElseThrow().name());
         }
         assertThat(names.subList(0, 2)).containsExactly("Anna", "Ana");
         assertThat(names.get(2)).startsWith("Guest ");

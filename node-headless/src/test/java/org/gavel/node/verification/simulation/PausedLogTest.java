@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.gavel.node.server.replication.ReplicatedGroup;
-import org.gavel.node.server.state.AuctionStage;
-import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.verification.simulation.check.Invariants;
 import org.gavel.node.verification.simulation.check.Violation;
 import org.gavel.protocol.auction.HistoryLine;
@@ -72,7 +72,7 @@ class PausedLogTest {
                 && world.manager()
                         .inside()
                         .ringState()
-                        .auction(auctionId)
+                        .directory().auction(auctionId)
                         .filter(auction -> auction.stage() == AuctionStage.FINISHED && auction.freed())
                         .isPresent();
     }
@@ -115,7 +115,7 @@ class PausedLogTest {
 
         assertThatThrownBy(() -> {
                     for (int second = 0; second < 20; second++) {
-                        byte[] command = new RingCommand.Freed("lamp-" + second).toBytes();
+                        byte[] command = new DirectoryCommand.Freed("lamp-" + second).toBytes();
                         manager.host().execute(() -> ring.propose(command, 0));
                         world.run(1_000);
                     }

@@ -375,7 +375,7 @@ class SaleRecoveryTest {
         long knownEpoch = nodeOf(again)
                 .inside()
                 .ringState()
-                .auction(event.auctionId)
+                .directory().auction(event.auctionId)
                 .orElseThrow()
                 .group()
                 .epoch();
@@ -406,7 +406,7 @@ class SaleRecoveryTest {
         return world.manager()
                 .inside()
                 .ringState()
-                .auction(event.auctionId)
+                .directory().auction(event.auctionId)
                 .orElseThrow()
                 .group()
                 .epoch();

@@ -42,7 +42,7 @@ class StaleDirectoryTest {
         assertThat(auctioneer
                         .inside()
                         .ringState()
-                        .auction(event.auctionId)
+                        .directory().auction(event.auctionId)
                         .orElseThrow()
                         .group()
                         .activeNode()

@@ -3,9 +3,9 @@ package org.gavel.node.verification.simulation.campaign;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.node.server.auction.AuctionGroup;
-import org.gavel.node.server.state.AuctionStage;
-import org.gavel.node.server.state.DirectoryEntry;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.verification.simulation.Operation;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -53,7 +53,7 @@ final class Healing {
         }
         RingState state = manager.inside().ringState();
         checkManager(manager, state, problems);
-        for (DirectoryEntry auction : state.auctions()) {
+        for (DirectoryEntry auction : state.directory().auctions()) {
             boolean open = !auction.stage().isOver();
             if (open && isEndKnown(auction)) {
                 problems.add(auction.auctionId() + " has ended, but the ring has not settled it");
@@ -75,7 +75,7 @@ final class Healing {
     List<String> over() {
         SimulatedNode manager = world.manager();
         return manager == null ? List.of()
-            : manager.inside().ringState().auctions().stream().filter(a -> a.stage().isOver() || isEndKnown(a)).map(DirectoryEntry::auctionId).toList();
+            : manager.inside().ringState().directory().auctions().stream().filter(a -> a.stage().isOver() || isEndKnown(a)).map(DirectoryEntry::auctionId).toList();
     }
 
     /** Sentences on those auctions that keep nodes from other duties; empty once all are settled, and their nodes free. */
@@ -87,7 +87,7 @@ final class Healing {
         RingState state = manager.inside().ringState();
         List<String> problems = new ArrayList<>();
         for (String auctionId : over) {
-            state.auction(auctionId).filter(a -> !a.freed()).ifPresent(a -> problems.add(auctionId + " is over (" + a.stage() + "), but its nodes have not been released"));
+            state.directory().auction(auctionId).filter(a -> !a.freed()).ifPresent(a -> problems.add(auctionId + " is over (" + a.stage() + "), but its nodes have not been released"));
             world.livingNodes().stream().filter(n -> n.inside().auction(auctionId).isPresent()).forEach(n -> problems.add(n + " serves " + auctionId + ", which is over"));
         }
         return problems;
@@ -96,7 +96,7 @@ final class Healing {
     /** Auctions that have lost a majority of their copies. */
     List<String> excused() {
         SimulatedNode manager = world.manager();
-        return manager == null ? List.of() : manager.inside().ringState().auctions().stream().filter(a -> !a.stage().isOver()).filter(this::isExcused)
+        return manager == null ? List.of() : manager.inside().ringState().directory().auctions().stream().filter(a -> !a.stage().isOver()).filter(this::isExcused)
             .map(DirectoryEntry::auctionId).toList();
     }
 
@@ -119,7 +119,7 @@ final class Healing {
 
     private void checkManager(SimulatedNode manager, RingState state, List<String> problems) {
         for (NodeRef node : state.view().nodes()) {
-            if (state.auctionOf(node.uid()).isEmpty() && node.uid().compareTo(manager.uid()) > 0) {
+            if (state.duties().auctionOf(node.uid()).isEmpty() && node.uid().compareTo(manager.uid()) > 0) {
                 problems.add(node + " is idle with a higher node ID than the manager " + manager);
             }
         }
@@ -134,7 +134,7 @@ final class Healing {
         }
         long followers = active.inside().auction(auctionId).orElseThrow().livingMembers().stream().filter(m -> world.followers(auctionId).stream().anyMatch(f -> f.self().sameStart(m))).count();
         // Whoever still answers for a result is idle for the ring, which may not have known it for a node of that auction, and free only later.
-        boolean anyIdle = state.availableNodes().stream().anyMatch(n -> !n.sameStart(manager.self()) && state.mayJoin(n, auction)
+        boolean anyIdle = state.duties().availableNodes().stream().anyMatch(n -> !n.sameStart(manager.self()) && state.duties().mayJoin(n, auction)
             && world.livingNodes().stream().anyMatch(one -> one.self().sameStart(n) && one.inside().hasRoom()));
         String wrong = wrongStrength(followers, anyIdle);
         if (wrong != null) {
@@ -151,7 +151,7 @@ final class Healing {
         for (SimulatedNode node : world.livingNodes()) {
             for (AuctionGroup replica : node.inside().auctions()) {
                 String auctionId = replica.auctionId();
-                DirectoryEntry auction = state.auction(auctionId).orElse(null);
+                DirectoryEntry auction = state.directory().auction(auctionId).orElse(null);
                 boolean lost = auction != null && !auction.stage().isOver() && isExcused(auctionId); // each copy that is left has to stay
                 String problem = lost ? null : complaint(auction, node);
                 if (problem != null) {

@@ -144,7 +144,7 @@ final class Liveness {
             payer.step(coreNodes().stream() // Only the clerks of a sale may use a desk that is closed.
                     .map(SimulatedNode::inside)
                     .noneMatch(node ->
-                            node.isMember() && node.ringState().checkoutDesk().isClosed()));
+                            node.isMember() && node.ringState().event().checkoutDesk().isClosed()));
             seller.step(
                     coreNodes().stream().filter(node -> node.inside().hasRoom()).count() >= START_NODES);
             world.run(STEP_MS);

@@ -81,7 +81,7 @@ final class RunHistory implements OperationObserver {
             starts.values().stream().filter(s -> s.auctionId().equals(itemId)).findFirst().ifPresent(s -> recorder.terms(auctionId, terms(s)));
         }
         // No client may have seen a sale's state, but the ring's claim holds the seller's request.
-        world.nodes().stream().map(node -> node.inside().ringState()).filter(Objects::nonNull).flatMap(ring -> ring.auctions().stream())
+        world.nodes().stream().map(node -> node.inside().ringState()).filter(Objects::nonNull).flatMap(ring -> ring.directory().auctions().stream())
                 .filter(entry -> entry.assignment().item().sale() != null && text.toString().contains('"' + entry.auctionId()))
                 .forEach(entry -> recorder.terms(entry.auctionId(), SaleRules.of(entry.assignment().item().sale())));
         return text.toString();

@@ -6,8 +6,10 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 import org.gavel.node.server.membership.ViewPayload;
 import org.gavel.node.server.replication.Configuration;
-import org.gavel.node.server.state.RingCommand;
-import org.gavel.node.server.state.RingOutcome;
+import org.gavel.node.server.state.RingCommands;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.command.RingOutcome;
+import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.wire.LogEntry;
@@ -54,7 +56,7 @@ final class CatalogueModel {
                 checkView(entry);
             } else if (outcome.accepted() && !outcome.repeat()) {
                 counts.merge("ring " + outcome.type(), 1, Integer::sum);
-                accept(entry, RingCommand.parse(entry.body()), outcome);
+                accept(entry, RingCommands.parse(entry.body()), outcome);
             }
         } catch (MalformedException e) {
             throw new Violation(InvariantNames.NO_EXCEPTION, key + ": " + entry + " cannot be read: " + e.getMessage());
@@ -70,14 +72,14 @@ final class CatalogueModel {
     }
 
     private void accept(LogEntry entry, RingCommand command, RingOutcome outcome) throws MalformedException {
-        if (command instanceof RingCommand.Claim claim) {
+        if (command instanceof DirectoryCommand.Claim claim) {
             claim(entry, claim.start().itemId(), outcome.auctionId());
-        } else if (command instanceof RingCommand.Settle settle) {
+        } else if (command instanceof DirectoryCommand.Settle settle) {
             settle(entry, outcome.auctionId(), Outcome.fromJson(settle.result()));
-        } else if (command instanceof RingCommand.Lapse lapse) {
+        } else if (command instanceof DirectoryCommand.Lapse lapse) {
             claimedBy.remove(itemOf.getOrDefault(lapse.auctionId(), ""), lapse.auctionId());
             lapses.lapsed(key.foundation(), lapse.auctionId());
-        } else if (command instanceof RingCommand.Release release) {
+        } else if (command instanceof DirectoryCommand.Release release) {
             claimedBy.remove(release.itemId());
         }
         onAccepted.accept(command, outcome.auctionId());

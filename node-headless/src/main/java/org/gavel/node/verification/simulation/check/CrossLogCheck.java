@@ -5,7 +5,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.identity.NodeRef;
@@ -29,15 +30,15 @@ final class CrossLogCheck {
 
     /** Records a command that the ring has committed and accepted. */
     void onRingCommand(RingCommand command, String auctionId) {
-        if (command instanceof RingCommand.Claim claim) {
+        if (command instanceof DirectoryCommand.Claim claim) {
             assign(auctionId, claim.members());
-        } else if (command instanceof RingCommand.Members named) {
+        } else if (command instanceof DirectoryCommand.Members named) {
             assign(auctionId, named.members());
-        } else if (command instanceof RingCommand.Unite) {
+        } else if (command instanceof DirectoryCommand.Unite) {
             united = true;
-        } else if (command instanceof RingCommand.Elect) {
+        } else if (command instanceof DirectoryCommand.Elect) {
             begun.add(auctionId);
-        } else if (command instanceof RingCommand.Settle settle
+        } else if (command instanceof DirectoryCommand.Settle settle
                 && Outcome.of(settle.result()).kind() == EntryKind.CLOSED
                 && !ended.contains(auctionId)) {
             throw new Violation(

@@ -8,12 +8,12 @@ import java.util.Map;
 import java.util.Set;
 import org.gavel.node.catalogue.store.ItemClaim;
 import org.gavel.node.catalogue.store.ItemSale;
-import org.gavel.node.server.state.AuctionStage;
-import org.gavel.node.server.state.CatalogueItem;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.ItemStatus;
-import org.gavel.node.server.state.Obligation;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.node.server.state.items.CatalogueItem;
+import org.gavel.node.server.state.items.ItemStatus;
+import org.gavel.node.server.state.items.Obligation;
 import org.gavel.node.verification.simulation.MemoryItemStore;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -41,7 +41,7 @@ public final class DatabaseCheck {
             return;
         }
         RingState state = node.inside().ringState();
-        for (DirectoryEntry auction : state.auctions()) {
+        for (DirectoryEntry auction : state.directory().auctions()) {
             AuctionStage stage = auction.stage();
             boolean needsClaim =
                     stage == AuctionStage.ELECTING || stage == AuctionStage.RUNNING || stage == AuctionStage.FINISHED;
@@ -122,7 +122,7 @@ public final class DatabaseCheck {
                     InvariantNames.RESULT_WRITTEN, "the ring sold " + expected + ", but the database has " + written));
         }
         for (ItemClaim claim : tables.claims()) {
-            boolean needed = state.item(claim.itemId())
+            boolean needed = state.items().item(claim.itemId())
                     .filter(item -> item.status() == ItemStatus.CLAIMED)
                     .filter(item -> item.auctionId().equals(claim.auctionId()))
                     .isPresent();
@@ -130,12 +130,12 @@ public final class DatabaseCheck {
                 violations.add(new Violation(InvariantNames.NO_CLAIM_LEFT, "the database still holds " + claim));
             }
         }
-        for (Obligation obligation : state.external().obligations()) {
+        for (Obligation obligation : state.items().external().obligations()) {
             if (obligation.kind() != Obligation.Kind.HOLD) {
                 violations.add(new Violation(InvariantNames.NO_CLAIM_LEFT, "the ring still has " + obligation));
             }
         }
-        for (CatalogueItem item : state.items()) {
+        for (CatalogueItem item : state.items().all()) {
             if (item.item().sale() == null && item.status() != ItemStatus.CLAIMED) {
                 violations.add(new Violation(InvariantNames.NO_CLAIM_LEFT, "the ring still has " + item));
             }

@@ -20,9 +20,9 @@ import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.context.StoredAuctions;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.replication.SnapshotImage;
-import org.gavel.node.server.state.AuctionStage;
-import org.gavel.node.server.state.DirectoryEntry;
-import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.directory.AuctionStage;
+import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.StoredLogs;
@@ -175,7 +175,7 @@ public final class Invariants {
         Set<String> kept = new HashSet<>();
         for (SimulatedNode node : world.livingNodes()) {
             if (node.inside().ringState() != null) {
-                node.inside().ringState().auctions().stream().filter(auction -> sales.isKept(node, auction)).forEach(auction -> kept.add(auction.auctionId()));
+                node.inside().ringState().directory().auctions().stream().filter(auction -> sales.isKept(node, auction)).forEach(auction -> kept.add(auction.auctionId()));
             }
         }
         return kept.size();
@@ -201,7 +201,7 @@ public final class Invariants {
         SimulatedClient reader = world.newClientOn("history-reader", manager.machine());
         HistoryCheck check = new HistoryCheck(world, reader);
         long compared = 0;
-        for (DirectoryEntry entry : manager.inside().ringState().auctions()) {
+        for (DirectoryEntry entry : manager.inside().ringState().directory().auctions()) {
             String id = entry.auctionId();
             boolean takesBids = sound.stream().flatMap(node -> node.inside().auction(id).stream()).anyMatch(group -> group.isAuctioneer() && !group.isPaused());
             if (auctions.containsKey(id) && (entry.stage() == AuctionStage.FINISHED || entry.stage() == AuctionStage.RUNNING && takesBids)) {
@@ -267,7 +267,7 @@ public final class Invariants {
         Store disk = node.host().diskContents();
         new PersistentState(disk).ring().filter(ring -> node.inside().ringGroup() == null || ring.logId() != node.inside().ringGroup().logId()).ifPresent(ring -> {
             new StoredAuctions(disk).load().forEach(sale -> auctionIds.put(new GroupKey(ring.foundation(), sale.number()), sale.terms().auctionId()));
-            between(GroupKey.ring(ring.foundation())).onRingCommand(new RingCommand.Unite(), "");
+            between(GroupKey.ring(ring.foundation())).onRingCommand(new DirectoryCommand.Unite(), "");
             for (long group : node.host().storedGroups()) {
                 SnapshotImage start = StoredLogs.replay(new Store.KeptLog(group, disk.recover(group).orElseThrow()), (entry, outcome) -> { });
                 histories.onContinued(new GroupKey(ring.foundation(), group), start);

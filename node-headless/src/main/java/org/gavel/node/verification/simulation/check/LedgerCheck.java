@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.gavel.node.server.state.LedgerEntries;
+import org.gavel.node.server.state.event.LedgerEntries;
 import org.gavel.node.verification.simulation.OperationObserver;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -204,7 +204,7 @@ public final class LedgerCheck implements OperationObserver {
     private static List<String> stored(SimulatedNode node) {
         List<String> stored = new ArrayList<>();
         if (node.inside().ringState() != null) {
-            LedgerEntries entries = node.inside().ringState().ledger();
+            LedgerEntries entries = node.inside().ringState().event().ledger();
             while (stored.size() < entries.size()) {
                 entries.page(stored.size()).forEach(one -> stored.add(one.toString()));
             }

@@ -3,7 +3,7 @@ package org.gavel.node.verification.simulation.check;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.verification.simulation.OperationObserver;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -50,7 +50,7 @@ public final class ResultsCheck implements OperationObserver {
                 Outcome outcome = one.outcome();
                 DirectoryEntry entry = node.inside().ringState() == null
                         ? null
-                        : node.inside().ringState().auction(auctionId).orElse(null);
+                        : node.inside().ringState().directory().auction(auctionId).orElse(null);
                 if (entry == null || !isSame(entry.result(), outcome)) {
                     throw new Violation(
                             InvariantNames.RESULTS_KEPT,

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.gavel.node.server.auction.AuctionGroup;
-import org.gavel.node.server.state.DirectoryEntry;
+import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.verification.simulation.Operation;
 import org.gavel.node.verification.simulation.OperationObserver;
 import org.gavel.node.verification.simulation.SimulatedNode;

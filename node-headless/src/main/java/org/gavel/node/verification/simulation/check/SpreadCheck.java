@@ -72,10 +72,10 @@ public final class SpreadCheck {
         return node.inside().isMember()
                 && !node.inside().isManager()
                 && node.inside().hasRoom()
-                && (node.inside().ringState().sharesNodes()
+                && (node.inside().ringState().duties().sharesNodes()
                         || node.inside()
                                 .ringState()
-                                .auctionOf(node.uid())
+                                .duties().auctionOf(node.uid())
                                 .filter(auction -> auction.stage().isOver())
                                 .isEmpty());
     }

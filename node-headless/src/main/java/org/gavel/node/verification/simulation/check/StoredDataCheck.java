@@ -13,8 +13,8 @@ import org.gavel.node.server.NodeInspection;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.replication.SnapshotImage;
-import org.gavel.node.server.state.AuctionStage;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.host.Store;
@@ -164,7 +164,7 @@ public final class StoredDataCheck {
     }
 
     private static boolean isFinished(RingState state, String auctionId) {
-        return state.auction(auctionId)
+        return state.directory().auction(auctionId)
                 .filter(auction -> auction.stage() == AuctionStage.FINISHED)
                 .isPresent();
     }

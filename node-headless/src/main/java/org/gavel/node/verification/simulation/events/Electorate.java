@@ -122,14 +122,14 @@ final class Electorate {
                 .filter(NodeInspection::isMember)
                 .max(Comparator.comparing(NodeInspection::ringGroup, byRank()))
                 .orElse(null);
-        if (manager == null || !manager.ringState().isUnited()) {
+        if (manager == null || !manager.ringState().duties().isUnited()) {
             return;
         }
         reopenLostRemovals(manager);
         List<Function<NodeInspection, Optional<ReplicatedGroup>>> groups = new ArrayList<>();
         groups.add(node -> Optional.ofNullable(node.ringGroup()));
         manager.ringState()
-                .auctionsRunning()
+                .directory().auctionsRunning()
                 .forEach(sale ->
                         groups.add(node -> node.auction(sale.auctionId()).map(AuctionGroup::group)));
         for (SimulatedComputer computer : List.copyOf(changing)) {
@@ -144,8 +144,7 @@ final class Electorate {
                     && !computer.isCloned()
                     && computer.isRemoved()
                             != manager.ringState()
-                                    .web()
-                                    .event()
+                                    .event().profile()
                                     .isVoter(computer.node().uid())) {
                 changing.remove(computer);
                 computer.onSilent(); // Its ten seconds as a voter begin now.
@@ -166,8 +165,7 @@ final class Electorate {
             venue.computers(one -> one.mayReturn()
                             && !changing.contains(one)
                             && manager.ringState()
-                                    .web()
-                                    .event()
+                                    .event().profile()
                                     .isVoter(one.node().uid()))
                     .forEach(this::onChange);
         }

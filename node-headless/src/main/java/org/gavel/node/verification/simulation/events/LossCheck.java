@@ -157,7 +157,7 @@ final class LossCheck {
     /** Judges an event that has settled, and all of whose computers have shown what only they have. */
     void judge() {
         SimulatedNode manager = venue.world().manager();
-        manager.inside().ringState().ledger().all().forEach(entry -> reasons.remove(entry.reason()));
+        manager.inside().ringState().event().ledger().all().forEach(entry -> reasons.remove(entry.reason()));
         List<Bid> missing =
                 bids.stream().filter(bid -> !isInEvent(bid) && !isShown(bid)).toList();
         if (!missing.isEmpty() || !reasons.isEmpty()) {

@@ -8,8 +8,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.gavel.node.server.state.RingCommand;
-import org.gavel.node.server.state.RingOutcome;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.command.RingOutcome;
+import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
 import org.junit.jupiter.api.Test;
@@ -31,7 +32,7 @@ class CatalogueModelTest {
     }
 
     private static RingCommand claim(String itemId) {
-        return new RingCommand.Claim(new RingCommand.Start(itemId, "r", new Uid(9), "sela", 10_000, null, null, null), List.of(), List.of());
+        return new DirectoryCommand.Claim(new DirectoryCommand.Start(itemId, "r", new Uid(9), "sela", 10_000, null, null, null), List.of(), List.of());
     }
 
     private void apply(RingCommand command, String auctionId) {
@@ -45,12 +46,12 @@ class CatalogueModelTest {
     @Test
     void shouldTakeWhatTheRulesAllow() {
         apply(claim("lamp"), "lamp-1");
-        apply(new RingCommand.Settle("lamp-1", UNSOLD), "lamp-1");
+        apply(new DirectoryCommand.Settle("lamp-1", UNSOLD), "lamp-1");
         apply(claim("lamp"), "lamp-2");
-        apply(new RingCommand.Lapse("lamp-2", "nobody came"), "lamp-2");
+        apply(new DirectoryCommand.Lapse("lamp-2", "nobody came"), "lamp-2");
         apply(claim("lamp"), "lamp-3");
-        apply(new RingCommand.Settle("lamp-3", SOLD), "lamp-3");
-        model.apply(committed(new RingCommand.Settle("lamp-3", SOLD), "lamp-3", true));
+        apply(new DirectoryCommand.Settle("lamp-3", SOLD), "lamp-3");
+        model.apply(committed(new DirectoryCommand.Settle("lamp-3", SOLD), "lamp-3", true));
         assertThat(soldIn).containsExactly(Map.entry("lamp", "lamp-3"));
         assertThat(counts).containsEntry("ring claim", 3).containsEntry("ring settle", 2).containsEntry("ring lapse", 1);
     }
@@ -64,8 +65,8 @@ class CatalogueModelTest {
     @Test
     void shouldComplainOfAClaimOfASoldItem() {
         apply(claim("lamp"), "lamp-1");
-        apply(new RingCommand.Settle("lamp-1", SOLD), "lamp-1");
-        apply(new RingCommand.Release("lamp", "x1"), "");
+        apply(new DirectoryCommand.Settle("lamp-1", SOLD), "lamp-1");
+        apply(new DirectoryCommand.Release("lamp", "x1"), "");
         assertWrong(InvariantNames.SOLD_ONCE, claim("lamp"), "lamp-2");
     }
 
@@ -79,14 +80,14 @@ class CatalogueModelTest {
     void shouldComplainOfAnItemSoldByTwoFoundations() {
         apply(claim("lamp"), "lamp-1");
         soldIn.put("lamp", "lamp-8");
-        assertWrong(InvariantNames.SOLD_ONCE, new RingCommand.Settle("lamp-1", SOLD), "lamp-1");
+        assertWrong(InvariantNames.SOLD_ONCE, new DirectoryCommand.Settle("lamp-1", SOLD), "lamp-1");
     }
 
     @Test
     void shouldComplainOfAReleasedClaimWhoseAuctionIsOpen() {
         apply(claim("lamp"), "lamp-1");
         lapses.opened(7, "lamp-1");
-        assertWrong(InvariantNames.RELEASED_UNOPENED, new RingCommand.Lapse("lamp-1", "nobody came"), "lamp-1");
+        assertWrong(InvariantNames.RELEASED_UNOPENED, new DirectoryCommand.Lapse("lamp-1", "nobody came"), "lamp-1");
     }
 
     @Test

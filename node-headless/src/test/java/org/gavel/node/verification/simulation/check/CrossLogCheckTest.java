@@ -3,7 +3,8 @@ package org.gavel.node.verification.simulation.check;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
-import org.gavel.node.server.state.RingCommand;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
@@ -18,7 +19,7 @@ class CrossLogCheckTest {
 
     @Test
     void shouldRequireAnAssignmentToTheSameAuction() {
-        check.onRingCommand(new RingCommand.Members(LAMP, List.of(BIRCH)), LAMP);
+        check.onRingCommand(new DirectoryCommand.Members(LAMP, List.of(BIRCH)), LAMP);
         check.copyMade(LAMP, BIRCH, 7);
 
         assertThatThrownBy(() -> check.copyMade("vase-2", BIRCH, 9))
@@ -27,7 +28,7 @@ class CrossLogCheckTest {
 
     @Test
     void shouldAllowRecreatingAReplicaOnlyIfItNeverReachedTheDisk() {
-        check.onRingCommand(new RingCommand.Members(LAMP, List.of(BIRCH)), LAMP);
+        check.onRingCommand(new DirectoryCommand.Members(LAMP, List.of(BIRCH)), LAMP);
         check.copyMade(LAMP, BIRCH, 7);
         check.copyMade(LAMP, BIRCH, 7);
         check.copyStored(7, BIRCH.uid());
@@ -37,10 +38,10 @@ class CrossLogCheckTest {
 
     @Test
     void shouldLetEachLogWaitForTheOther() {
-        RingCommand settle = new RingCommand.Settle(LAMP, "{\"type\":\"closed\"}");
+        RingCommand settle = new DirectoryCommand.Settle(LAMP, "{\"type\":\"closed\"}");
 
         assertThatThrownBy(() -> check.opened(LAMP)).hasMessageContaining(InvariantNames.LOGS_IN_STEP);
-        check.onRingCommand(new RingCommand.Elect(LAMP), LAMP);
+        check.onRingCommand(new DirectoryCommand.Elect(LAMP), LAMP);
         check.opened(LAMP);
         assertThatThrownBy(() -> check.onRingCommand(settle, LAMP)).hasMessageContaining(InvariantNames.LOGS_IN_STEP);
         check.ended(LAMP);

@@ -20,7 +20,7 @@ class InvariantsTest {
     }
 
     private boolean isSettled(String auctionId, SimulatedNode node) {
-        return node.inside().ringState().auction(auctionId).orElseThrow().stage().isOver();
+        return node.inside().ringState().directory().auction(auctionId).orElseThrow().stage().isOver();
     }
 
     /** What an active had answered last 'was in no committed log', as the others had left before they knew it committed. */

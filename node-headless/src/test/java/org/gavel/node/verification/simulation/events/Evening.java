@@ -142,7 +142,7 @@ final class Evening {
                         .state()
                         .standing()
                         .bids(),
-                world.manager().inside().ringState().ledger().size());
+                world.manager().inside().ringState().event().ledger().size());
     }
 
     /** Returns the highest epochs that the ring and the first sale have used. */

@@ -420,7 +420,7 @@ class EventVotersTest {
                 first.node()
                         .inside()
                         .ringState()
-                        .auction(Evening.SALE)
+                        .directory().auction(Evening.SALE)
                         .orElseThrow()
                         .assignment()
                         .group());

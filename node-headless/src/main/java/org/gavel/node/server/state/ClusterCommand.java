@@ -1,0 +1,93 @@
+package org.gavel.node.server.state;
+
+import com.google.gson.JsonObject;
+import org.gavel.node.server.membership.Dissolution;
+import org.gavel.node.server.state.command.ClientCommand;
+import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.node.server.state.command.RingOutcome;
+import org.gavel.protocol.client.RefusalCode;
+import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
+
+/** A command that concerns the ring's state as a whole. */
+public sealed interface ClusterCommand extends RingCommand {
+    /** Changes the state, or leaves it as it is and returns the reason. */
+    RingOutcome applyTo(RingState ring);
+
+    /** Records that the ring has had enough members, so that auctions may start. */
+    record Founded() implements ClusterCommand {
+        @Override
+        public RingOutcome applyTo(RingState ring) {
+            return ring.found(this);
+        }
+    }
+
+    /** Records the manager's refusal of a request, so that no later manager grants it. */
+    record Refuse(String requestId, String reason, RefusalCode code) implements ClusterCommand, ClientCommand {
+        public Refuse(String requestId, String reason) {
+            this(requestId, reason, RefusalCode.OTHER);
+        }
+
+        @Override
+        public void addTo(JsonObject json) {
+            Json.add(json, "requestId", requestId, "reason", reason, "code", code == RefusalCode.OTHER ? null : code.word());
+        }
+
+        @Override
+        public RingOutcome applyTo(RingState ring) {
+            return ring.refuse(this);
+        }
+    }
+
+    /**
+     * Replaces the names of all guests and bidders with pseudonyms.
+     *
+     * @param erasure a random ID by which nodes confirm this erasure, and clients notice it
+     */
+    record Erase(String requestId, String erasure) implements ClusterCommand, ClientCommand {
+        /** Reads the field that a client's request and the log entry share. */
+        public static Erase read(JsonFields in, String requestId) throws MalformedException {
+            String erasure = in.text("erasure", REQUEST_ID_CHARS_MAX);
+            if (erasure.isEmpty()) {
+                throw new MalformedException("the erasure has no ID");
+            }
+            return new Erase(requestId, erasure);
+        }
+
+        @Override
+        public void addTo(JsonObject json) {
+            Json.add(json, "requestId", requestId, "erasure", erasure);
+        }
+
+        @Override
+        public RingOutcome applyTo(RingState ring) {
+            return ring.erase(this);
+        }
+    }
+
+    /** Is the ring's {@link Dissolution}, after which the state accepts no users' data. */
+    record Dissolve(String reason) implements ClusterCommand {
+        @Override
+        public void addTo(JsonObject json) {
+            Json.add(json, "reason", reason);
+        }
+
+        @Override
+        public RingOutcome applyTo(RingState ring) {
+            return ring.dissolve(this);
+        }
+    }
+
+    /** Reads the command that has this type in the log, or returns null if it is none of these. */
+    static ClusterCommand read(String type, JsonFields in) throws MalformedException {
+        return switch (type) {
+            case "founded" -> new Founded();
+            case "refuse" -> new Refuse(in.text("requestId", REQUEST_ID_CHARS_MAX), in.text("reason", TEXT_CHARS_MAX),
+                in.has("code") ? in.word("code", RefusalCode.class) : RefusalCode.OTHER);
+            case "erase" -> Erase.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX));
+            case Dissolution.TYPE -> new Dissolve(Dissolution.read(in).reason());
+            default -> null;
+        };
+    }
+}
