@@ -13,7 +13,8 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.Message;
 
 /** Shows the auctions that this node serves to its ring, which knows them only as other groups. */
-record AuctionGroups(Auctions auctions, Membership membership, LookupHandler lookups, OwnCopy ownCopy) implements OtherGroups {
+record AuctionGroups(Auctions auctions, Membership membership, LookupHandler lookups, OwnCopy ownCopy)
+        implements OtherGroups {
     @Override
     public void resume() {
         auctions.resume();
@@ -51,12 +52,19 @@ record AuctionGroups(Auctions auctions, Membership membership, LookupHandler loo
 
     @Override
     public List<NodeRef> membersWith(PeerId peer) {
-        return auctions.all().stream().filter(auction -> auction.isMember(peer)).flatMap(auction -> auction.members().stream()).distinct().toList();
+        return auctions.all().stream()
+                .filter(auction -> auction.isMember(peer))
+                .flatMap(auction -> auction.members().stream())
+                .distinct()
+                .toList();
     }
 
     @Override
     public List<NodeRef> livingMembers() {
-        return auctions.all().stream().flatMap(auction -> auction.livingMembers().stream()).distinct().toList();
+        return auctions.all().stream()
+                .flatMap(auction -> auction.livingMembers().stream())
+                .distinct()
+                .toList();
     }
 
     @Override

@@ -24,7 +24,13 @@ final class MessageDispatcher {
     private final OwnCopy own;
     private final Continuations continuations;
 
-    MessageDispatcher(RingNode<RingState> node, CurrentRing current, Auctions auctions, NodeApi api, OwnCopy own, Continuations continuations) {
+    MessageDispatcher(
+            RingNode<RingState> node,
+            CurrentRing current,
+            Auctions auctions,
+            NodeApi api,
+            OwnCopy own,
+            Continuations continuations) {
         this.current = current;
         this.auctions = auctions;
         this.own = own;
@@ -49,10 +55,14 @@ final class MessageDispatcher {
         // Between the manager and the nodes of an auction
         router.on(Message.Assign.class, (from, assign) -> auctions.onAssign(from.node(), from.group(), assign));
         router.on(Message.Recover.class, (from, recover) -> auctions.onRecover(from.node(), from.group(), recover));
-        router.onManager(Message.AssignReply.class, (from, reply) -> current.auctionManager().onAssignReply(from.node(), reply));
+        router.onManager(Message.AssignReply.class, (from, reply) -> current.auctionManager()
+                .onAssignReply(from.node(), reply));
         router.onManager(Message.ActiveReport.class, this::onActiveReport);
-        router.onManager(Message.NeedMember.class, (from, need) -> current.auctionManager().onNeedMember(from.node(), need));
-        router.onManager(Message.Finished.class, (from, finished) -> current.auctionManager().settlement().onFinished(from.node(), finished));
+        router.onManager(Message.NeedMember.class, (from, need) -> current.auctionManager()
+                .onNeedMember(from.node(), need));
+        router.onManager(
+                Message.Finished.class,
+                (from, finished) -> current.auctionManager().settlement().onFinished(from.node(), finished));
 
         // Clients, operators and monitors
         router.on(Message.Lookup.class, (from, lookup) -> lookups.onLookup(from.node(), lookup));
@@ -61,13 +71,16 @@ final class MessageDispatcher {
         router.on(Message.Request.class, (from, request) -> api.requests().onRequest(from.node(), request));
         router.on(Message.Fault.class, (from, fault) -> api.faults().onFault(from.node(), fault));
         router.on(Message.KeptDown.class, (from, news) -> health.keptDown().onKeptDown(news));
-        router.on(Message.FaultSurvey.class, (from, survey) -> api.faults().onSurvey(from.node(), survey, health.keptDown()));
+        router.on(Message.FaultSurvey.class, (from, survey) -> api.faults()
+                .onSurvey(from.node(), survey, health.keptDown()));
         router.on(Message.Subscribe.class, (from, subscribe) -> api.status().onSubscribe(from.node(), subscribe));
         router.on(Message.Recall.class, (from, recall) -> api.watchers().recall(from.node(), recall));
         router.on(Message.CopyReport.class, (from, report) -> api.replicas().onReport(from.node(), report));
     }
 
-    /** Handles what also concerns a node that has stopped voting, and returns true if the message needs nothing more. */
+    /**
+     * Handles what also concerns a node that has stopped voting, and returns true if the message needs nothing more.
+     */
     boolean handleContinuation(Origin from, Message message) {
         switch (message.type()) {
             case REQUEST -> {

@@ -82,7 +82,8 @@ public final class ServerNode {
         ownCopy = new OwnCopy(context, current, auctions, control.computer());
         continuations = new Continuations(context, current, auctions, ownCopy);
         dispatcher = new MessageDispatcher(ringNode, current, auctions, api, ownCopy, continuations);
-        participant.attach(new Application(), new AuctionGroups(auctions, participant.membership(), api.lookups(), ownCopy));
+        participant.attach(
+                new Application(), new AuctionGroups(auctions, participant.membership(), api.lookups(), ownCopy));
     }
 
     public DatagramReceiver receiver() {
@@ -144,7 +145,8 @@ public final class ServerNode {
     public Optional<String> catalogueMismatch() {
         return summary().members().isEmpty()
                 ? Optional.empty()
-                : ExternalCatalogue.mismatch(context, database, participant.ring().state());
+                : ExternalCatalogue.mismatch(
+                        context, database, participant.ring().state());
     }
 
     // ---------------------------------------------------------------- for NodeInspection and tests

@@ -305,7 +305,8 @@ class DamagedEventTest {
         try (EventOnFolders event = new EventOnFolders(home)) {
             event.resume(folder);
         }
-        assertThat(salvage("can be read with 1 bid;").directory().auctionsRunning()).hasSize(2);
+        assertThat(salvage("can be read with 1 bid;").directory().auctionsRunning())
+                .hasSize(2);
     }
 
     @Test
@@ -364,7 +365,8 @@ class DamagedEventTest {
     @Test
     void shouldSalvageAnEventWhoseNodeLogHasLostOnlyItsEnd() throws Exception {
         loseTheLatestFact();
-        assertThat(salvage("the latest changes may be lost").directory().auctionsRunning()).hasSize(2);
+        assertThat(salvage("the latest changes may be lost").directory().auctionsRunning())
+                .hasSize(2);
     }
 
     @Test

@@ -64,8 +64,11 @@ class ForgottenMachinesTest {
         restartAfterTheForgottenMachines(left, 20_000);
 
         cluster.settle();
-        assertThat(cluster.alive()).hasSize(9).allSatisfy(n -> assertThat(
-                        new NodeInspection(n.node).ringState().items().item("lamp").orElseThrow())
+        assertThat(cluster.alive()).hasSize(9).allSatisfy(n -> assertThat(new NodeInspection(n.node)
+                        .ringState()
+                        .items()
+                        .item("lamp")
+                        .orElseThrow())
                 .extracting(CatalogueItem::status, CatalogueItem::auctionId)
                 .containsExactly(ItemStatus.SOLD, LAMP));
     }

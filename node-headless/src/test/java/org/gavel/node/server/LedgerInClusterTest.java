@@ -145,7 +145,9 @@ class LedgerInClusterTest {
         Running manager = cluster.inm();
         CompletableFuture<Ledger> paid = pay(dora, read(dora));
         cluster.await(
-                "the manager has the entry", () -> cluster.state().event().ledger().size() == 1, 1_000);
+                "the manager has the entry",
+                () -> cluster.state().event().ledger().size() == 1,
+                1_000);
         manager.host.crash();
         assertThat(paid).isNotDone();
         assertThat(await(paid).bills()).extracting(Bill::paidCents).containsExactly(55_00L);
@@ -218,7 +220,10 @@ class LedgerInClusterTest {
         cluster.start(9).settle();
         SaleTerms terms = new SaleTerms(SaleWay.LIVE, 60_000, 1_000, 5_000, 100, "€", Steps.USUAL);
         clara.client.startSale(SaleRequest.of("evening", "evening", terms));
-        cluster.await("the assignment", () -> cluster.state().directory().auction(EVENING).isPresent(), 5_000);
+        cluster.await(
+                "the assignment",
+                () -> cluster.state().directory().auction(EVENING).isPresent(),
+                5_000);
         List<Running> group = cluster.nodes.stream()
                 .filter(node -> cluster.auction(EVENING).group().contains(node.uid()))
                 .toList();

@@ -240,7 +240,8 @@ class PausedAuctionTest {
         assertThat(mika.events.get(LAMP)).noneMatch(event -> event.type().equals("closed"));
         cluster.await(
                 "the auction is shown as resumed",
-                () -> cluster.inm() != null && cluster.inm().node.auctionManager().reports().newest(LAMP) != null,
+                () -> cluster.inm() != null
+                        && cluster.inm().node.auctionManager().reports().newest(LAMP) != null,
                 20_000);
         assertThat(lamp().state()).isEqualTo("running");
         assertThat(lamp().standsStill()).isFalse();

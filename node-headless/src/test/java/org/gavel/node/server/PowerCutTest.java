@@ -167,14 +167,19 @@ class PowerCutTest {
         cluster.start(9).settle();
         cluster.bidder("sela").client.start(StartRequest.of("lamp", 120_000));
         RingState ring = cluster.inm().node.ring().state();
-        cluster.await("its nodes are chosen", () -> ring.directory().auction(LAMP).isPresent(), 5_000);
+        cluster.await(
+                "its nodes are chosen", () -> ring.directory().auction(LAMP).isPresent(), 5_000);
         cluster.nodes.stream()
-                .filter(n -> ring.directory().auction(LAMP)
+                .filter(n -> ring.directory()
+                        .auction(LAMP)
                         .orElseThrow()
                         .group()
                         .contains(n.node.self().uid()))
                 .forEach(n -> n.host.storeDelay(300));
-        cluster.await("it may begin", () -> ring.directory().auction(LAMP).orElseThrow().stage() == AuctionStage.ELECTING, 5_000);
+        cluster.await(
+                "it may begin",
+                () -> ring.directory().auction(LAMP).orElseThrow().stage() == AuctionStage.ELECTING,
+                5_000);
         cluster.losePower(cluster.nodes, HOUR_MS);
 
         awaitAuctioneer();
@@ -238,7 +243,8 @@ class PowerCutTest {
             cluster.run(1);
         }
         Running manager = cluster.inm();
-        DirectoryEntry lamp = manager.node.ring().state().directory().auction(LAMP).orElseThrow();
+        DirectoryEntry lamp =
+                manager.node.ring().state().directory().auction(LAMP).orElseThrow();
         Message.Assign first = new Message.Assign(
                 manager.node.ring().view().id(),
                 1,

@@ -73,7 +73,8 @@ class SecuredWebGuestsTest {
                 .isEqualTo(501);
         assertThat(answer(web.currentDirectory()).urls()).hasSize(5);
         assertThat(answer(web.directory()).joinCode()).isEqualTo(JoinCode.of(KEY));
-        assertThat(world.manager().inside().ringState().access().people().of("web")).isNull();
+        assertThat(world.manager().inside().ringState().access().people().of("web"))
+                .isNull();
 
         WebCalls other = seller.client().web();
         answer(other.setPictures("lamp", PICTURE));

@@ -37,7 +37,9 @@ class SingleAuctionBillsTest {
 
     private void awaitEnd() {
         cluster.await(
-                "idle nodes", () -> cluster.state().directory().auctions().stream().allMatch(DirectoryEntry::freed), BOUND_MS);
+                "idle nodes",
+                () -> cluster.state().directory().auctions().stream().allMatch(DirectoryEntry::freed),
+                BOUND_MS);
         cluster.await("released replicas", () -> cluster.idle().size() == 4, BOUND_MS);
     }
 

@@ -13,9 +13,9 @@ import org.gavel.protocol.wire.Message;
 /**
  * Finds rings and other nodes without any configured address (protocol.md section 4).
  *
- * <p>A searching node broadcasts a {@code Hello}. Each member of a ring answers with a {@code HelloReply} that names its
- * manager, and a manager's periodic {@code Announce} says the same. Other searching nodes remember the sender, so that
- * they can bootstrap a ring together if none answers. The listener decides what follows from a find.
+ * <p>A searching node broadcasts a {@code Hello}. Each member of a ring answers with a {@code HelloReply} that names
+ * its manager, and a manager's periodic {@code Announce} says the same. Other searching nodes remember the sender, so
+ * that they can bootstrap a ring together if none answers. The listener decides what follows from a find.
  */
 public final class Discovery {
     /** This many searching nodes are remembered. Any others join the ring afterwards. */
@@ -124,7 +124,9 @@ public final class Discovery {
         }
     }
 
-    /** Returns true if the node needs a direct answer. Among many nodes, that is one that says again that it hears few. */
+    /**
+     * Returns true if the node needs a direct answer. Among many nodes, that is one that says again that it hears few.
+     */
     private boolean addSearcher(Message.Hello hello) {
         if (searchers.size() >= SEARCHERS_MAX) {
             return false;

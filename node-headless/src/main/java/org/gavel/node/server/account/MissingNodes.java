@@ -43,7 +43,8 @@ public final class MissingNodes {
     }
 
     private static List<String> names(List<NodeRef> nodes, RingState ring) {
-        List<Computer> computers = ring == null ? List.of() : ring.event().profile().computers();
+        List<Computer> computers =
+                ring == null ? List.of() : ring.event().profile().computers();
         List<String> ofComputers = computers.stream()
                 .filter(computer -> nodes.stream().map(NodeRef::uid).anyMatch(computer.nodes()::contains))
                 .map(Computer::name)
@@ -61,7 +62,8 @@ public final class MissingNodes {
 
     /** Returns the name of each node, in their order. */
     static List<String> each(List<NodeRef> nodes, RingState ring) {
-        List<Computer> computers = ring == null ? List.of() : ring.event().profile().computers();
+        List<Computer> computers =
+                ring == null ? List.of() : ring.event().profile().computers();
         List<String> distinct = NodeNames.distinct(nodes, List.of());
         return IntStream.range(0, nodes.size())
                 .mapToObj(i -> computers.stream()

@@ -113,7 +113,8 @@ final class ClusterReporter {
     }
 
     private NodeInfo describe(NodeRef member, String name, boolean isMissing) {
-        DirectoryEntry auction = current.ring().state().duties().auctionOf(member.uid()).orElse(null);
+        DirectoryEntry auction =
+                current.ring().state().duties().auctionOf(member.uid()).orElse(null);
         return new NodeInfo(
                 member.uid().toString(),
                 name,
@@ -239,8 +240,9 @@ final class ClusterReporter {
                         current.auctionManager().staffing().acceptorsWanted()));
             }
         }
-        List<NodeRef> idle =
-                state.duties().availableNodes().stream().filter(health::isReachable).toList();
+        List<NodeRef> idle = state.duties().availableNodes().stream()
+                .filter(health::isReachable)
+                .toList();
         List<MachineId> lost = lostMachines.find(reachable);
         return new MachineRisks(
                         context::machineOf,

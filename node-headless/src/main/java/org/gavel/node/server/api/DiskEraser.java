@@ -76,7 +76,8 @@ public final class DiskEraser {
 
     private static boolean isBusy(RingGroup<RingState> ring, AuctionGroup auction) {
         return ring.state()
-                .directory().auctionOfGroup(auction.number())
+                .directory()
+                .auctionOfGroup(auction.number())
                 .filter(DirectoryEntry::isBusy)
                 .isPresent();
     }

@@ -87,7 +87,8 @@ final class HistoryRequests {
         if (current.ring() != null
                 && current.ring()
                         .state()
-                        .access().people()
+                        .access()
+                        .people()
                         .isOwnedByOther(id, context.links().keyOf(client.peer()))) {
             throw new IllegalArgumentException("this bidder ID belongs to someone on another machine");
         }
@@ -96,7 +97,8 @@ final class HistoryRequests {
     private DirectoryEntry entry(String auctionId) {
         return current.ring()
                 .state()
-                .directory().auction(auctionId)
+                .directory()
+                .auction(auctionId)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "there is no auction '" + auctionId + "'; 'list' shows the auctions"));
     }
@@ -152,7 +154,8 @@ final class HistoryRequests {
                 && current.ring() != null
                 && current.ring()
                         .state()
-                        .directory().auctionOfGroup(auction.number())
+                        .directory()
+                        .auctionOfGroup(auction.number())
                         .filter(entry -> entry.stage().isOver())
                         .isPresent();
         if (auction == null || isArchived || auction.machine().state().terms() == null) {

@@ -103,7 +103,8 @@ public final class LookupHandler {
     }
 
     private Location locateInDirectory(String auctionId) {
-        DirectoryEntry auction = current.ring().state().directory().auction(auctionId).orElse(null);
+        DirectoryEntry auction =
+                current.ring().state().directory().auction(auctionId).orElse(null);
         if (auction == null) {
             // Without a quorum, this side of a partition cannot know what the other side has started.
             return new Location(
@@ -273,7 +274,8 @@ public final class LookupHandler {
                 && current.ring() != null
                 && current.ring()
                         .state()
-                        .directory().auction(local.auctionId())
+                        .directory()
+                        .auction(local.auctionId())
                         .map(auction -> auction.group().activeNode())
                         .filter(listed -> !listed.sameStart(local.auctioneer()))
                         .isPresent();

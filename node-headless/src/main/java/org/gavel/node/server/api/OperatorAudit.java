@@ -46,7 +46,8 @@ public final class OperatorAudit {
     private void record(long request, String operator, Uid subject, String text) {
         Command command = new Command(request, context.host().wallClockMs(), operator, text);
         if (pending.containsKey(request)
-                || current.ring() != null && current.ring().state().access().operators().has(command)) {
+                || current.ring() != null
+                        && current.ring().state().access().operators().has(command)) {
             return; // The reply was lost, and the operator's client is retrying.
         }
         context.trace(

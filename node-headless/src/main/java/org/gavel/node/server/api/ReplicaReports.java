@@ -130,7 +130,8 @@ public final class ReplicaReports {
     private boolean isSettled(AuctionGroup auction) {
         return current.ring()
                 .state()
-                .directory().auction(auction.auctionId())
+                .directory()
+                .auction(auction.auctionId())
                 .filter(entry -> entry.stage().isOver())
                 .isPresent();
     }
@@ -241,7 +242,8 @@ public final class ReplicaReports {
 
     /** Returns true if the auction lacks a quorum, and this node has not reported that it still leads it. */
     boolean isWaitingWithout(DirectoryEntry auction, NodeRef node) {
-        boolean isReporting = current.isManager() && current.auctionManager().reports().hasRecent(auction.auctionId());
+        boolean isReporting =
+                current.isManager() && current.auctionManager().reports().hasRecent(auction.auctionId());
         return !isReporting
                 && pauseOf(auction)
                         .filter(pause -> pause.account().state() == GroupState.PAUSED

@@ -91,7 +91,8 @@ public final class RequestHandler {
         if (!isResponsibleFor(kind)) {
             return;
         }
-        if (current.auctionManager() != null && current.auctionManager().requests().answerWithoutQuorum(kind, client, request)) {
+        if (current.auctionManager() != null
+                && current.auctionManager().requests().answerWithoutQuorum(kind, client, request)) {
             return;
         }
         // Forgetting a dead node is how an operator restores a quorum, so it must work without one.

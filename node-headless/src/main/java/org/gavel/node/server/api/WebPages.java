@@ -46,7 +46,8 @@ final class WebPages {
             }
             DirectoryPage.Position from =
                     mayBeRolledBack && isFromLostGeneration(known) ? DirectoryPage.Position.START : known;
-            return Optional.of(current.ring().state().event().webPage(from).toJson().toString());
+            return Optional.of(
+                    current.ring().state().event().webPage(from).toJson().toString());
         } catch (MalformedException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

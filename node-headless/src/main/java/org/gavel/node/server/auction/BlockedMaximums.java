@@ -31,8 +31,11 @@ final class BlockedMaximums {
             return;
         }
         replica.state().maximumHolders().stream()
-                .filter(holder ->
-                        ring.event().web().guest(holder).filter(WebGuest::blocked).isPresent())
+                .filter(holder -> ring.event()
+                        .web()
+                        .guest(holder)
+                        .filter(WebGuest::blocked)
+                        .isPresent())
                 .map(holder -> new EndMaximums(holder).toBytes())
                 .forEach(command ->
                         replica.log().propose(command, replica.clock().nowMs()));

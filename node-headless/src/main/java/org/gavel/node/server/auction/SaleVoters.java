@@ -163,7 +163,8 @@ final class SaleVoters implements Staffing {
                 || !members(wanted).equals(GroupMembers.parse(committed.payload()));
         // No acceptor goes until most voters have the log, or the sale would depend on fewer computers than the event.
         boolean isEnough = wanted.containsAll(committed.acceptors())
-                || Quorum.isMajority(wanted.size(), node.ringState().event().voters().size());
+                || Quorum.isMajority(
+                        wanted.size(), node.ringState().event().voters().size());
         if (isChanged && isEnough) {
             log.callRoll(wanted, () -> {
                 if (knowsVoters() && wanted.equals(wanted())) {

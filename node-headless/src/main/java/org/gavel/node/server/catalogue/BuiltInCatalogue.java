@@ -64,7 +64,8 @@ public final class BuiltInCatalogue implements Catalogue {
 
     @Override
     public CompletableFuture<Optional<Item>> find(String itemId) {
-        return CompletableFuture.completedFuture(state.get().items().item(itemId).map(CatalogueItem::item));
+        return CompletableFuture.completedFuture(
+                state.get().items().item(itemId).map(CatalogueItem::item));
     }
 
     @Override

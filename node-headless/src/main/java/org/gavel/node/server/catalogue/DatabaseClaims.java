@@ -113,7 +113,8 @@ public final class DatabaseClaims {
         }
         attempt.inFlight = true;
         ItemClaim claim = ring.state()
-                .items().external()
+                .items()
+                .external()
                 .obligation(auction.auctionId())
                 .orElseThrow()
                 .claim();

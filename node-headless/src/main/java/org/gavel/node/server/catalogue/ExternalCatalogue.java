@@ -178,7 +178,8 @@ public final class ExternalCatalogue implements Catalogue {
     public Optional<CatalogueStatus> status() {
         String location = store == null ? null : store.location();
         if (!state().isUsed()) {
-            return mismatch(context, store, ring.state()).map(ignored -> new CatalogueStatus(location, ignored, 0, List.of()));
+            return mismatch(context, store, ring.state())
+                    .map(ignored -> new CatalogueStatus(location, ignored, 0, List.of()));
         }
         ItemStore.Health health = database.health();
         return Optional.of(new CatalogueStatus(

@@ -44,7 +44,8 @@ final class ObligationWriter {
 
     /** Starts the obligations that have not been tried yet. */
     void writeNext() {
-        failures.keySet().removeIf(id -> ring.state().items().external().obligation(id).isEmpty());
+        failures.keySet()
+                .removeIf(id -> ring.state().items().external().obligation(id).isEmpty());
         List<Obligation> open =
                 database.problem().isEmpty() ? ring.state().items().external().obligations() : List.of();
         for (Obligation obligation : open) {

@@ -76,9 +76,11 @@ public final class AuctionManager implements ManagerDuties {
             case LAB -> new LabStaffing(context, ring, this::isBusy, idle, replacements);
             case EVENT -> new EventStaffing(context, ring, reports, replacements);
         };
-        starts = new StartAuctionService(context, ring, database != null, staffing, idle, answers, names, external.claims(), reports::newest);
+        starts = new StartAuctionService(
+                context, ring, database != null, staffing, idle, answers, names, external.claims(), reports::newest);
         settlement = new AuctionSettlement(context, ring, reports, starts, answers, strays);
-        RecoveryService recoveries = new RecoveryService(context.links(), ring, answers, reports::isSelling, reports::mayBeLed);
+        RecoveryService recoveries =
+                new RecoveryService(context.links(), ring, answers, reports::isSelling, reports::mayBeLed);
         requests = new RequestRouter(answers, staffing, starts, settlement, recoveries, names, ledger, web);
     }
 
@@ -182,7 +184,12 @@ public final class AuctionManager implements ManagerDuties {
                 onApplied(RingCommands.parse(entry.body()), result);
             }
         } catch (MalformedException e) {
-            context.trace("ring", TraceKind.UNKNOWN_COMMAND, Links.RING_GROUP, context.self().uid(), e.getMessage() + "; the command is ignored");
+            context.trace(
+                    "ring",
+                    TraceKind.UNKNOWN_COMMAND,
+                    Links.RING_GROUP,
+                    context.self().uid(),
+                    e.getMessage() + "; the command is ignored");
         }
     }
 
@@ -198,7 +205,10 @@ public final class AuctionManager implements ManagerDuties {
             names.onDecided(name);
             answers.onDecided(name.requestId());
         } else if (command instanceof DirectoryCommand.Members members) {
-            ring.state().directory().auction(members.auctionId()).ifPresentOrElse(replacements::onMembers, () -> idle.applied(members.auctionId()));
+            ring.state()
+                    .directory()
+                    .auction(members.auctionId())
+                    .ifPresentOrElse(replacements::onMembers, () -> idle.applied(members.auctionId()));
         }
         builtIn.onApplied(command);
         ledger.onApplied(command, outcome);
@@ -211,12 +221,16 @@ public final class AuctionManager implements ManagerDuties {
 
     /** Handles a node's answer to its assignment. */
     public void onAssignReply(NodeRef from, Message.AssignReply reply) {
-        DirectoryEntry auction = ring.state().directory().auction(reply.auctionId()).orElse(null);
+        DirectoryEntry auction =
+                ring.state().directory().auction(reply.auctionId()).orElse(null);
         if (auction == null || auction.stage().isOver()) {
             return;
         }
         // A sender outside the view has no name, and the group would list it that way.
-        NodeRef member = auction.group().members().stream().filter(m -> m.sameStart(from)).findFirst().orElse(null);
+        NodeRef member = auction.group().members().stream()
+                .filter(m -> m.sameStart(from))
+                .findFirst()
+                .orElse(null);
         if (StartAuctionService.isAssigned(auction)) {
             starts.onAssignReply(from, auction, reply.accepted());
         } else if (member != null) {
@@ -228,7 +242,8 @@ public final class AuctionManager implements ManagerDuties {
 
     /** Handles an auctioneer's periodic report, and records in the log what the ring does not know yet. */
     public void onActiveReport(NodeRef from, Message.ActiveReport report) {
-        DirectoryEntry auction = ring.state().directory().auction(report.auctionId()).orElse(null);
+        DirectoryEntry auction =
+                ring.state().directory().auction(report.auctionId()).orElse(null);
         if (auction == null || auction.freed()) {
             return;
         }
@@ -240,19 +255,30 @@ public final class AuctionManager implements ManagerDuties {
         reports.add(report);
         settlement.onReport(report.auctionId());
         staffing.onReport(auction, report);
-        if (!report.title().isEmpty() && !report.title().equals(auction.assignment().item().title())) {
+        if (!report.title().isEmpty()
+                && !report.title().equals(auction.assignment().item().title())) {
             ring.group().propose(new DirectoryCommand.Retitle(auction.auctionId(), report.title()).toBytes(), 0);
         }
         if (report.state().equals("over")) {
             ring.group().propose(new DirectoryCommand.Freed(auction.auctionId()).toBytes(), 0);
-        } else if (!auction.stage().isOver() && (auction.group().activeNode() == null || auction.group().epoch() < report.epoch())) {
-            ring.group().propose(new DirectoryCommand.Activated(auction.auctionId(), report.epoch(), report.active().uid(), staffing.membersToRecord(report)).toBytes(), 0);
+        } else if (!auction.stage().isOver()
+                && (auction.group().activeNode() == null || auction.group().epoch() < report.epoch())) {
+            ring.group()
+                    .propose(
+                            new DirectoryCommand.Activated(
+                                            auction.auctionId(),
+                                            report.epoch(),
+                                            report.active().uid(),
+                                            staffing.membersToRecord(report))
+                                    .toBytes(),
+                            0);
         }
     }
 
     /** Handles an auctioneer's request for another follower. */
     public void onNeedMember(NodeRef from, Message.NeedMember need) {
-        DirectoryEntry auction = ring.state().directory().auction(need.auctionId()).orElse(null);
+        DirectoryEntry auction =
+                ring.state().directory().auction(need.auctionId()).orElse(null);
         if (auction == null || auction.stage().isOver()) {
             return;
         }

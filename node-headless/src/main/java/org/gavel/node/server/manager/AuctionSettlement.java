@@ -31,7 +31,13 @@ public final class AuctionSettlement {
     /** For each auction that is over: when its auctioneer last reported, or when this manager first saw it. */
     private final Map<String, Long> lingeringSinceMs = new LinkedHashMap<>();
 
-    AuctionSettlement(NodeContext context, RingGroup<RingState> ring, AuctioneerReports reports, StartAuctionService starts, Answers answers, Strays strays) {
+    AuctionSettlement(
+            NodeContext context,
+            RingGroup<RingState> ring,
+            AuctioneerReports reports,
+            StartAuctionService starts,
+            Answers answers,
+            Strays strays) {
         this.context = context;
         this.ring = ring;
         this.reports = reports;
@@ -51,14 +57,22 @@ public final class AuctionSettlement {
 
     /** Records a result. Without an auctioneer, any of the auction's nodes may report it, because it is committed. */
     public void onFinished(NodeRef from, Message.Finished finished) {
-        DirectoryEntry auction = ring.state().directory().auction(finished.auctionId()).orElse(null);
+        DirectoryEntry auction =
+                ring.state().directory().auction(finished.auctionId()).orElse(null);
         if (auction == null || auction.stage().isOver()) {
             return;
         }
         // After a recovery, a former member may have the result of a replica that was overruled.
-        List<NodeRef> trusted = EpochGeneration.of(auction.group().epoch()) == 0 ? auction.group().everNamed() : auction.group().members();
-        if (reports.isAuctioneer(from, auction) || !reports.isLed(auction) && trusted.stream().anyMatch(m -> m.sameStart(from))) {
-            ring.group().propose(new DirectoryCommand.Settle(auction.auctionId(), finished.result(), finished.history()).toBytes(), 0);
+        List<NodeRef> trusted = EpochGeneration.of(auction.group().epoch()) == 0
+                ? auction.group().everNamed()
+                : auction.group().members();
+        if (reports.isAuctioneer(from, auction)
+                || !reports.isLed(auction) && trusted.stream().anyMatch(m -> m.sameStart(from))) {
+            ring.group()
+                    .propose(
+                            new DirectoryCommand.Settle(auction.auctionId(), finished.result(), finished.history())
+                                    .toBytes(),
+                            0);
         } else {
             strays.drop(from, auction.assignment().group(), finished, "the sender is not the auctioneer");
         }
@@ -71,33 +85,57 @@ public final class AuctionSettlement {
         }
         String name = Answers.name(requestId);
         String goesOn = whoSells(itemId);
-        answers.decide(client, requestId, goesOn == null ? new DirectoryCommand.Release(itemId, name) : new ClusterCommand.Refuse(name, goesOn));
+        answers.decide(
+                client,
+                requestId,
+                goesOn == null ? new DirectoryCommand.Release(itemId, name) : new ClusterCommand.Refuse(name, goesOn));
     }
 
-    /** Returns why the item cannot be released, or null. Accepted bids would be void, although their bidders might still win. */
+    /**
+     * Returns why the item cannot be released, or null. Accepted bids would be void, although their bidders might still
+     * win.
+     */
     private String whoSells(String itemId) {
-        String auctionId = ring.state().items().item(itemId).map(CatalogueItem::auctionId).orElse("");
+        String auctionId =
+                ring.state().items().item(itemId).map(CatalogueItem::auctionId).orElse("");
         Message.ActiveReport report = reports.newest(auctionId);
-        DirectoryEntry auction = ring.state().directory().auction(auctionId).filter(a -> !a.stage().isOver()).orElse(null);
+        DirectoryEntry auction = ring.state()
+                .directory()
+                .auction(auctionId)
+                .filter(a -> !a.stage().isOver())
+                .orElse(null);
         if (auction == null) {
             return null;
         }
         if (reports.isSelling(auctionId)) {
             return "item '" + itemId + "' is being auctioned: " + auctionId + " is running on " + report.active()
-                + "; wait until it ends, or stop its nodes first";
+                    + "; wait until it ends, or stop its nodes first";
         }
         boolean mayBeSold = reports.mayBeLed(auction) || report == null && starts.mayBegin(auction);
-        return mayBeSold ? "item '" + itemId + "' may still be on sale: " + auctionId + " may have an auctioneer that has not reported to this manager yet; try again in a moment" : null;
+        return mayBeSold
+                ? "item '" + itemId + "' may still be on sale: " + auctionId
+                        + " may have an auctioneer that has not reported to this manager yet; try again in a moment"
+                : null;
     }
 
-    /** Ends the auctions that have no nodes left, and frees the nodes of those that are over. An auction is cancelled only once all its nodes are known to have ended, because those that are merely cut off may still be selling. */
+    /**
+     * Ends the auctions that have no nodes left, and frees the nodes of those that are over. An auction is cancelled
+     * only once all its nodes are known to have ended, because those that are merely cut off may still be selling.
+     */
     void beat() {
         RingView view = ring.view();
         for (DirectoryEntry auction : ring.state().directory().auctions()) {
             boolean orphaned = auction.group().members().stream().noneMatch(m -> view.contains(m.peer()));
             if (!auction.stage().isOver() && haveAllEnded(auction)) {
-                ring.group().propose(callOff(auction, "all its nodes are confirmed dead").toBytes(), 0);
-            } else if (!auction.freed() && (orphaned && auction.stage().isOver() || auction.stage() == AuctionStage.CANCELLED || hasLingered(auction))) {
+                ring.group()
+                        .propose(
+                                callOff(auction, "all its nodes are confirmed dead")
+                                        .toBytes(),
+                                0);
+            } else if (!auction.freed()
+                    && (orphaned && auction.stage().isOver()
+                            || auction.stage() == AuctionStage.CANCELLED
+                            || hasLingered(auction))) {
                 ring.group().propose(new DirectoryCommand.Freed(auction.auctionId()).toBytes(), 0);
             }
         }
@@ -111,13 +149,15 @@ public final class AuctionSettlement {
 
     /** An auction whose nodes were never told to elect was not opened, so its item is available again. */
     private static RingCommand callOff(DirectoryEntry auction, String reason) {
-        return auction.stage() == AuctionStage.ASSIGNED ? new DirectoryCommand.Lapse(auction.auctionId(), reason)
-            : new DirectoryCommand.Settle(auction.auctionId(), DirectoryEntry.cancelled(reason));
+        return auction.stage() == AuctionStage.ASSIGNED
+                ? new DirectoryCommand.Lapse(auction.auctionId(), reason)
+                : new DirectoryCommand.Settle(auction.auctionId(), DirectoryEntry.cancelled(reason));
     }
 
     /** The auctioneer may have failed after the end, and the remaining nodes may be too few to elect another. */
     private boolean hasLingered(DirectoryEntry auction) {
         long nowMs = context.host().nowMs();
-        return auction.stage().isOver() && nowMs - lingeringSinceMs.computeIfAbsent(auction.auctionId(), id -> nowMs) > Auctioneer.LINGER_MS;
+        return auction.stage().isOver()
+                && nowMs - lingeringSinceMs.computeIfAbsent(auction.auctionId(), id -> nowMs) > Auctioneer.LINGER_MS;
     }
 }

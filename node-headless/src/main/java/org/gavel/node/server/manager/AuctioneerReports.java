@@ -32,7 +32,9 @@ public final class AuctioneerReports {
     }
 
     void start() {
-        ring.state().directory().auctionsRunning().stream().filter(a -> a.stage() != AuctionStage.ASSIGNED).forEach(a -> soldAtMs.put(a.auctionId(), context.host().nowMs()));
+        ring.state().directory().auctionsRunning().stream()
+                .filter(a -> a.stage() != AuctionStage.ASSIGNED)
+                .forEach(a -> soldAtMs.put(a.auctionId(), context.host().nowMs()));
         heardAtMs.putAll(soldAtMs);
     }
 
@@ -49,7 +51,11 @@ public final class AuctioneerReports {
 
     /** Returns true if no node serves the auction any more. */
     boolean isForgotten(String auctionId) {
-        return ring.state().directory().auction(auctionId).map(DirectoryEntry::freed).orElse(true);
+        return ring.state()
+                .directory()
+                .auction(auctionId)
+                .map(DirectoryEntry::freed)
+                .orElse(true);
     }
 
     /** Stores a report against which there is no {@link #objection}. */
@@ -88,7 +94,13 @@ public final class AuctioneerReports {
             return "epoch " + report.epoch() + " is older than the current epoch " + known;
         }
         boolean another = report.epoch() == known && !isAuctioneer(from, auction);
-        return another ? "another node leads epoch " + known : ring.state().duties().busyElsewhere(from, auction).map(other -> "the sender serves " + other.auctionId()).orElse(null);
+        return another
+                ? "another node leads epoch " + known
+                : ring.state()
+                        .duties()
+                        .busyElsewhere(from, auction)
+                        .map(other -> "the sender serves " + other.auctionId())
+                        .orElse(null);
     }
 
     /** Returns true if the node is the auctioneer by the newest report, or else by the ring's log. */
@@ -110,7 +122,8 @@ public final class AuctioneerReports {
 
     /** Returns true if the auction sold a moment ago or this manager is new, and one of its nodes may be leading it. */
     boolean mayBeLed(DirectoryEntry auction) {
-        return isRecent(soldAtMs.get(auction.auctionId())) && !auction.group().everNamed().stream().allMatch(ring::isKnownEnded);
+        return isRecent(soldAtMs.get(auction.auctionId()))
+                && !auction.group().everNamed().stream().allMatch(ring::isKnownEnded);
     }
 
     /** Returns true if a living auctioneer reports that it can commit. It may be about to open the auction. */
@@ -119,13 +132,19 @@ public final class AuctioneerReports {
     }
 
     private boolean sells(Message.ActiveReport report) {
-        return !report.state().equals("paused") && lives(report.active()) && isRecent(heardAtMs.get(report.auctionId()));
+        return !report.state().equals("paused")
+                && lives(report.active())
+                && isRecent(heardAtMs.get(report.auctionId()));
     }
 
-    /** Returns true if the node is a follower whose living auctioneer names it. One that was only assigned may never arrive. */
+    /**
+     * Returns true if the node is a follower whose living auctioneer names it. One that was only assigned may never
+     * arrive.
+     */
     boolean isVouchedFor(NodeRef node) {
         List<DirectoryEntry> served = ring.state().duties().auctionsOf(node);
-        return served.stream().noneMatch(auction -> auction.group().active().equals(node.uid())) && served.stream().anyMatch(auction -> answersFor(auction, node));
+        return served.stream().noneMatch(auction -> auction.group().active().equals(node.uid()))
+                && served.stream().anyMatch(auction -> answersFor(auction, node));
     }
 
     private boolean answersFor(DirectoryEntry auction, NodeRef follower) {
@@ -135,7 +154,9 @@ public final class AuctioneerReports {
     }
 
     private boolean isRecent(Long atMs) {
-        return atMs != null && context.host().nowMs() - atMs < UNREPORTED_BEATS * context.settings().heartbeatMs();
+        return atMs != null
+                && context.host().nowMs() - atMs
+                        < UNREPORTED_BEATS * context.settings().heartbeatMs();
     }
 
     private boolean lives(NodeRef node) {

@@ -32,7 +32,8 @@ final class EventStaffing implements RingStaffing {
     /** The nodes whose retirement is in the log. Their computers stop them as soon as it is committed. */
     private final Set<Uid> retiring = BoundedCollections.set(RingView.MEMBERS_MAX);
 
-    EventStaffing(NodeContext context, RingGroup<RingState> ring, AuctioneerReports reports, ReplacementDesk replacements) {
+    EventStaffing(
+            NodeContext context, RingGroup<RingState> ring, AuctioneerReports reports, ReplacementDesk replacements) {
         this.context = context;
         this.ring = ring;
         this.reports = reports;
@@ -151,7 +152,9 @@ final class EventStaffing implements RingStaffing {
 
     @Override
     public String refusal(DirectoryCommand.Start start) {
-        return ring.state().event().voters().isEmpty() ? "the event's computers are changing; try again in a moment" : null;
+        return ring.state().event().voters().isEmpty()
+                ? "the event's computers are changing; try again in a moment"
+                : null;
     }
 
     @Override

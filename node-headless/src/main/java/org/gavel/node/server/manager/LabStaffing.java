@@ -46,7 +46,12 @@ final class LabStaffing implements RingStaffing {
     private String stepDownReason = "";
     private long steppedDownMs = Long.MIN_VALUE / 2;
 
-    LabStaffing(NodeContext context, RingGroup<RingState> ring, BooleanSupplier isStarting, IdleNodes idle, ReplacementDesk replacements) {
+    LabStaffing(
+            NodeContext context,
+            RingGroup<RingState> ring,
+            BooleanSupplier isStarting,
+            IdleNodes idle,
+            ReplacementDesk replacements) {
         this.context = context;
         this.ring = ring;
         this.isStarting = isStarting;
@@ -132,7 +137,8 @@ final class LabStaffing implements RingStaffing {
         boolean isAnyBusy = !ring.state().directory().auctions().stream().allMatch(DirectoryEntry::freed);
         // If the item is unavailable, more nodes would not help, so that reason takes precedence.
         return ring.state()
-                .directory().startRefusal(start)
+                .directory()
+                .startRefusal(start)
                 .orElse("an auction needs at least " + (1 + followers) + " idle nodes (1 auctioneer and " + followers
                         + " followers), but " + free + (free == 1 ? " is" : " are") + " free; start more nodes"
                         + (isAnyBusy ? ", or try again when an auction is over" : ""));

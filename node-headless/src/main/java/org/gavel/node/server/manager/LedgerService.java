@@ -54,7 +54,8 @@ public final class LedgerService {
         decide(client, request, (argument, requestId) -> {
             EventCommand.Desk desk = EventCommand.Desk.read(argument, requestId);
             Assignment sale = ring.state()
-                    .directory().auction(desk.saleId())
+                    .directory()
+                    .auction(desk.saleId())
                     .map(DirectoryEntry::assignment)
                     .filter(auction -> auction.item().sale() != null)
                     .orElse(null);

@@ -81,13 +81,16 @@ public final class NameService {
         }
         if (last == null) {
             throw new IllegalArgumentException(
-                    people().of(name) == null && ring.state().access().machines().of(name) == null
+                    people().of(name) == null
+                                    && ring.state().access().machines().of(name) == null
                             ? "the name '" + name + "' is not taken; it will belong to the first person who uses it"
                             : "nobody else has asked for the name '" + name
                                     + "' recently; ask the new owner to try the name again, then repeat this command");
         }
         answers.decide(
-                client, requestId, new AccessCommand.Name(Answers.name(requestId), last.isMachine(), true, last.owner()));
+                client,
+                requestId,
+                new AccessCommand.Name(Answers.name(requestId), last.isMachine(), true, last.owner()));
     }
 
     /** Returns why the node cannot be admitted under its name, or empty if it can. */

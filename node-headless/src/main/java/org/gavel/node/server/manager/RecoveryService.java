@@ -51,7 +51,8 @@ public final class RecoveryService {
      */
     public void onRecover(NodeRef client, long requestId, String auctionId, PeerId node, long epoch) {
         DirectoryEntry auction = ring.state()
-                .directory().auction(auctionId)
+                .directory()
+                .auction(auctionId)
                 .orElseThrow(() -> new IllegalArgumentException("there is no auction '" + auctionId + "'"));
         if (!EpochGeneration.isPlausible(epoch, auction.group().epoch())) {
             throw new IllegalArgumentException("epoch " + epoch + " is too high to result from elections");
@@ -95,7 +96,8 @@ public final class RecoveryService {
                         replicaEpoch,
                         Math.max(auction.group().epoch(), ring.group().epoch())),
                 0);
-        RingCommand command = new DirectoryCommand.Activated(auction.auctionId(), epoch, node.uid(), List.of(node.uid()));
+        RingCommand command =
+                new DirectoryCommand.Activated(auction.auctionId(), epoch, node.uid(), List.of(node.uid()));
         ring.group().propose(command.toBytes(), 0);
         sendRecover(auction, node, epoch);
     }

@@ -15,7 +15,15 @@ public final class RequestRouter {
     private final LedgerService ledger;
     private final WebService web;
 
-    RequestRouter(Answers answers, RingStaffing staffing, StartAuctionService starts, AuctionSettlement settlement, RecoveryService recoveries, NameService names, LedgerService ledger, WebService web) {
+    RequestRouter(
+            Answers answers,
+            RingStaffing staffing,
+            StartAuctionService starts,
+            AuctionSettlement settlement,
+            RecoveryService recoveries,
+            NameService names,
+            LedgerService ledger,
+            WebService web) {
         this.answers = answers;
         this.staffing = staffing;
         this.starts = starts;
@@ -26,7 +34,10 @@ public final class RequestRouter {
         this.web = web;
     }
 
-    /** Answers a request that is already fulfilled, and returns true if so. A paddle never changes, so it needs no quorum. */
+    /**
+     * Answers a request that is already fulfilled, and returns true if so. A paddle never changes, so it needs no
+     * quorum.
+     */
     public boolean answerWithoutQuorum(RequestKind kind, NodeRef client, Message.Request request) {
         return kind == RequestKind.PADDLE && ledger.giveAllottedPaddle(client, request);
     }
@@ -62,11 +73,11 @@ public final class RequestRouter {
 
     private void recover(NodeRef client, Message.Request request) {
         recoveries.onRecover(
-                        client,
-                        request.requestId(),
-                        RequestArguments.field(request, "auctionId"),
-                        RequestArguments.node(request),
-                        Long.parseLong(RequestArguments.field(request, "epoch")));
+                client,
+                request.requestId(),
+                RequestArguments.field(request, "auctionId"),
+                RequestArguments.node(request),
+                Long.parseLong(RequestArguments.field(request, "epoch")));
     }
 
     private void start(NodeRef client, Message.Request request) {

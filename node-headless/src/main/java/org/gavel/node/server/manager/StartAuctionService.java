@@ -121,7 +121,9 @@ public final class StartAuctionService {
     /** Continues the previous manager's pending assignments when this node becomes the manager. */
     void start() {
         onView();
-        state().directory().auctions().stream().filter(StartAuctionService::isAssigned).forEach(this::assign);
+        state().directory().auctions().stream()
+                .filter(StartAuctionService::isAssigned)
+                .forEach(this::assign);
     }
 
     /** Notes the time of a view change and the assignments that are pending. */
@@ -182,7 +184,8 @@ public final class StartAuctionService {
         if (answers.giveDecided(client, id)) {
             return true;
         }
-        DirectoryEntry existing = state().directory().auctionOfRequest(Answers.name(id)).orElse(null);
+        DirectoryEntry existing =
+                state().directory().auctionOfRequest(Answers.name(id)).orElse(null);
         if (existing != null) {
             answer(client, id, existing);
             return true;
@@ -335,7 +338,8 @@ public final class StartAuctionService {
     }
 
     private void claimInDatabase(DirectoryEntry auction) {
-        database.claim(auction, () -> state().directory().auction(auction.auctionId())
+        database.claim(auction, () -> state().directory()
+                .auction(auction.auctionId())
                 .filter(this::haveAllAccepted)
                 .ifPresent(this::allowElection));
     }

@@ -51,7 +51,8 @@ public final class WebService {
     public void onCheckIn(NodeRef client, Message.Request request) {
         String tokenHash = read(request, WebChange::tokenHash);
         ring.state()
-                .event().web()
+                .event()
+                .web()
                 .guestOfToken(tokenHash)
                 .ifPresentOrElse(
                         guest -> answers.give(
@@ -186,8 +187,9 @@ public final class WebService {
     private boolean isSeller(NodeRef client, Uid author, String subject) {
         RingState state = ring.state();
         String key = access.keyOf(client);
-        Optional<DirectoryEntry> auction =
-                state.directory().auction(subject).or(() -> state.items().item(subject).flatMap(item -> state.directory().auction(item.auctionId())));
+        Optional<DirectoryEntry> auction = state.directory().auction(subject).or(() -> state.items()
+                .item(subject)
+                .flatMap(item -> state.directory().auction(item.auctionId())));
         boolean sells = auction.isPresent()
                 && auction.get().assignment().seller().equals(author)
                 && !state.access().people().isOwnedByOther(author, key);
@@ -203,7 +205,8 @@ public final class WebService {
             answers.onDecided(web.requestId(), ReplyCode.REFUSED, outcome.reason());
         } else if (web.change() instanceof WebChange.CheckIn checkIn) {
             ring.state()
-                    .event().web()
+                    .event()
+                    .web()
                     .guestOfToken(checkIn.tokenHash())
                     .ifPresent(guest -> answers.onDecided(
                             web.requestId(), ReplyCode.OK, guest.toJson().toString()));

@@ -59,7 +59,10 @@ final class Bootstrap {
     /** Lets all searching nodes that have been heard so far take part. */
     void installRing() {
         List<NodeRef> nodes = discovery.searchers();
-        election.installRing(ViewId.NONE, nodes, nodes.stream().map(NodeRef::uid).collect(Collectors.toCollection(LinkedHashSet::new)));
+        election.installRing(
+                ViewId.NONE,
+                nodes,
+                nodes.stream().map(NodeRef::uid).collect(Collectors.toCollection(LinkedHashSet::new)));
     }
 
     private final class Result implements ElectionListener {

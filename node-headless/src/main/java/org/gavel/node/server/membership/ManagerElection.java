@@ -29,7 +29,9 @@ public final class ManagerElection extends LeaderElection {
                 : new Ballot(
                         view.id(),
                         view.nodes(),
-                        node -> isLastResort || ring.state().isPreferredManager(node, context().policy()));
+                        node -> isLastResort
+                                || ring.state()
+                                        .isPreferredManager(node, context().policy()));
     }
 
     @Override

@@ -58,7 +58,9 @@ public final class Membership {
         /** Drops the replica, because this node has left its ring. */
         void onLeft();
 
-        /** Reports that a later incarnation has taken the place of this node, which still has another group's replica. */
+        /**
+         * Reports that a later incarnation has taken the place of this node, which still has another group's replica.
+         */
         void onReplaced(NodeRef refuser);
 
         /** Returns the installed view, or {@link ViewId#NONE}. */
@@ -214,7 +216,8 @@ public final class Membership {
         int others = discovery.searchers().size() - 1;
         trace(
                 TraceKind.FOUNDING,
-                "no ring responded; bootstraps a new one with " + others + (others == 1 ? " other node" : " other nodes"));
+                "no ring responded; bootstraps a new one with " + others
+                        + (others == 1 ? " other node" : " other nodes"));
         bootstrap.start();
         timers.set(Timer.BOOTSTRAP, BOOTSTRAP_AFTER_MS * 3);
     }
@@ -425,7 +428,9 @@ public final class Membership {
             Membership.this.onRingFound(member, view, itsManager);
         }
 
-        /** Keeps naming the same node for as long as it responds, so that the notice does not change with every Hello. */
+        /**
+         * Keeps naming the same node for as long as it responds, so that the notice does not change with every Hello.
+         */
         @Override
         public void onBoundNodeFound(NodeRef node) {
             if (awaited == null || awaited.sameStart(node) || context.host().nowMs() - awaitedHeardMs > SILENCE_MS) {

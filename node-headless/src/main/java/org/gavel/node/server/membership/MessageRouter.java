@@ -16,8 +16,8 @@ import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageType;
 
 /**
- * Delivers each incoming message to its handler. The constructor holds the ring's part of the table from message type to
- * handler, and an application adds its own.
+ * Delivers each incoming message to its handler. The constructor holds the ring's part of the table from message type
+ * to handler, and an application adds its own.
  *
  * <p>A message whose type is not in the table belongs to a group, and its group number selects the recipient: the
  * bootstrap election, the ring or another group. Log replication, heartbeats and election tokens take that route.
@@ -37,7 +37,8 @@ public final class MessageRouter {
         on(Message.HelloReply.class, (from, reply) -> border.onHelloReply(reply));
         on(Message.Announce.class, (from, announce) -> border.onAnnounce(from.peer(), announce));
         on(Message.Refused.class, (from, refused) -> participant.membership().onRefused(from.node(), refused));
-        onManager(Message.JoinRequest.class, (from, join) -> participant.manager().onJoinRequest(join));
+        onManager(
+                Message.JoinRequest.class, (from, join) -> participant.manager().onJoinRequest(join));
         on(Message.JoinRequest.class, (from, join) -> border.onJoinRequest(from.node(), join));
         on(Message.Over.class, this::onOver);
 

@@ -58,9 +58,7 @@ public final class OtherRings {
                 view.id(), context.self(), view.members().size(), ring.state().hasUsersData());
     }
 
-    /**
-     * Handles an announcement on the manager. When two rings of a cluster meet, one without users' data dissolves.
-     */
+    /** Handles an announcement on the manager. When two rings of a cluster meet, one without users' data dissolves. */
     void onAnnounce(Message.Announce other) {
         RingView view = ring.view();
         if (other.view().foundation() == view.id().foundation() || dissolving || !mayAnnounce()) {

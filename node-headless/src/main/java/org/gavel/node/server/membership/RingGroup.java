@@ -77,8 +77,16 @@ public final class RingGroup<S extends RingMachine> {
         this.foundation = foundation;
         links = new RingLinks(context.links(), foundation);
         this.listener = listener;
-        group = new ReplicatedGroup(Links.RING_GROUP, context.self(), logId, base, context.host(), links, state, new Applied(),
-            GroupSettings.defaults());
+        group = new ReplicatedGroup(
+                Links.RING_GROUP,
+                context.self(),
+                logId,
+                base,
+                context.host(),
+                links,
+                state,
+                new Applied(),
+                GroupSettings.defaults());
         election = new ManagerElection(context, this);
     }
 
@@ -131,7 +139,10 @@ public final class RingGroup<S extends RingMachine> {
      * @param presentLogId the log that the node has now, or 0 if it has none
      */
     public void onReplicaLost(NodeRef node, long presentLogId) {
-        view().member(node.uid()).filter(m -> m.node().sameStart(node) && m.logId() != presentLogId).map(Member::acceptor).ifPresent(group::onLost);
+        view().member(node.uid())
+                .filter(m -> m.node().sameStart(node) && m.logId() != presentLogId)
+                .map(Member::acceptor)
+                .ifPresent(group::onLost);
     }
 
     /** Returns the manager that this node knows, or null during an election. */
@@ -157,9 +168,15 @@ public final class RingGroup<S extends RingMachine> {
         return pausedSentence;
     }
 
-    /** Returns true if a user has entered something, counting the entries that may be committed without this node knowing. */
+    /**
+     * Returns true if a user has entered something, counting the entries that may be committed without this node
+     * knowing.
+     */
     public boolean mayHoldUsersData() {
-        return state.hasUsersData() || LongStream.rangeClosed(group.committedIndex() + 1, group.lastIndex()).mapToObj(group::entry).anyMatch(state::isUsersData);
+        return state.hasUsersData()
+                || LongStream.rangeClosed(group.committedIndex() + 1, group.lastIndex())
+                        .mapToObj(group::entry)
+                        .anyMatch(state::isUsersData);
     }
 
     public boolean isMember(PeerId peer) {
@@ -178,7 +195,10 @@ public final class RingGroup<S extends RingMachine> {
      */
     public boolean hasThisNode() {
         RingView view = view();
-        return view != null && view.member(context.self().uid()).filter(m -> m.node().sameStart(context.self()) && m.logId() == logId).isPresent();
+        return view != null
+                && view.member(context.self().uid())
+                        .filter(m -> m.node().sameStart(context.self()) && m.logId() == logId)
+                        .isPresent();
     }
 
     /** Returns a node that was evicted as dead, if it is still remembered. */
@@ -188,7 +208,10 @@ public final class RingGroup<S extends RingMachine> {
 
     public boolean isDead(Uid uid) {
         RingView view = view();
-        return view != null && view.member(uid).filter(m -> context.health().isDead(m.node())).isPresent();
+        return view != null
+                && view.member(uid)
+                        .filter(m -> context.health().isDead(m.node()))
+                        .isPresent();
     }
 
     /**
@@ -198,8 +221,14 @@ public final class RingGroup<S extends RingMachine> {
      */
     public boolean isKnownEnded(NodeRef node) {
         RingView view = view();
-        NodeRef later = view == null ? null : view.member(node.uid()).map(Member::node).filter(m -> m.incarnation() > node.incarnation()).orElse(null);
-        return context.health().of(node.peer()).isGone() || later != null && (node.isFollowedBy(later) || context.host().hasEnded(node.process()));
+        NodeRef later = view == null
+                ? null
+                : view.member(node.uid())
+                        .map(Member::node)
+                        .filter(m -> m.incarnation() > node.incarnation())
+                        .orElse(null);
+        return context.health().of(node.peer()).isGone()
+                || later != null && (node.isFollowedBy(later) || context.host().hasEnded(node.process()));
     }
 
     public void close() {
@@ -240,10 +269,19 @@ public final class RingGroup<S extends RingMachine> {
         }
     }
 
-    /** Returns the nodes that an uncommitted view would admit, while the ring has no quorum. That view may be committed, so they count towards the next one. */
+    /**
+     * Returns the nodes that an uncommitted view would admit, while the ring has no quorum. That view may be committed,
+     * so they count towards the next one.
+     */
     public List<NodeRef> awaitedJoiners() {
-        return isLed() || view() == null ? List.of() : group.configurations().stream().flatMap(c -> c.acceptors().stream()).map(Acceptor::node)
-            .filter(node -> !view().contains(node.peer()) && !context.isSelf(node)).distinct().toList();
+        return isLed() || view() == null
+                ? List.of()
+                : group.configurations().stream()
+                        .flatMap(c -> c.acceptors().stream())
+                        .map(Acceptor::node)
+                        .filter(node -> !view().contains(node.peer()) && !context.isSelf(node))
+                        .distinct()
+                        .toList();
     }
 
     public void onAlive(NodeRef node) {
@@ -260,7 +298,8 @@ public final class RingGroup<S extends RingMachine> {
 
     public void onMessage(PeerId from, NodeRef sender, Message message) {
         switch (message.type()) {
-            case TOKEN, ELECTED, TOKEN_ACK, ELECTION_STALE, PRE_VOTE, PRE_VOTE_REPLY -> election.onMessage(sender, message);
+            case TOKEN, ELECTED, TOKEN_ACK, ELECTION_STALE, PRE_VOTE, PRE_VOTE_REPLY ->
+                election.onMessage(sender, message);
             case HEARTBEAT -> onHeartbeat(sender, (Message.Heartbeat) message);
             default -> group.onMessage(from, sender, message);
         }
@@ -276,7 +315,11 @@ public final class RingGroup<S extends RingMachine> {
     /** Learns who leads from a manager's heartbeat, in case this node has missed the appends. */
     private void onHeartbeat(NodeRef sender, Message.Heartbeat beat) {
         onEpochOf(sender, beat.epoch());
-        if (leader() == null && !beat.members().isEmpty() && beat.epoch() == group.epoch() && group.leader().equals(sender.uid()) && !isDead(sender.uid())) {
+        if (leader() == null
+                && !beat.members().isEmpty()
+                && beat.epoch() == group.epoch()
+                && group.leader().equals(sender.uid())
+                && !isDead(sender.uid())) {
             election.onLeader(beat.epoch(), sender.uid());
         }
         election.onHeartbeat(sender, beat);
@@ -293,7 +336,9 @@ public final class RingGroup<S extends RingMachine> {
         }
         installed = view.id();
         memberSinceMs.keySet().removeIf(peer -> !view.contains(peer));
-        view.nodes().forEach(node -> memberSinceMs.putIfAbsent(node.peer(), context.host().nowMs()));
+        view.nodes()
+                .forEach(node ->
+                        memberSinceMs.putIfAbsent(node.peer(), context.host().nowMs()));
         election.awaitLeader();
         listener.onView(view);
     }
@@ -307,7 +352,8 @@ public final class RingGroup<S extends RingMachine> {
         @Override
         public long graceMs() {
             int factor = view() == null ? 1 : WaitFactor.of(view().size());
-            return factor * super.graceMs() + (factor - 1) * context.settings().timeouts().noResultMs();
+            return factor * super.graceMs()
+                    + (factor - 1) * context.settings().timeouts().noResultMs();
         }
 
         @Override
@@ -349,7 +395,12 @@ public final class RingGroup<S extends RingMachine> {
         public void onTakeOverFailed(long epoch, String reason) {
             pausedSentence = reason;
             election.onTakeOverFailed();
-            context.trace("replication", TraceKind.TAKE_OVER_FAILED, Links.RING_GROUP, Uid.NOBODY, "did not become the manager: " + reason);
+            context.trace(
+                    "replication",
+                    TraceKind.TAKE_OVER_FAILED,
+                    Links.RING_GROUP,
+                    Uid.NOBODY,
+                    "did not become the manager: " + reason);
             listener.onManager(false);
             listener.onPaused();
         }

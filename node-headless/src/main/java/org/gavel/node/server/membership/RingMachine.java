@@ -10,8 +10,8 @@ import org.gavel.protocol.wire.LogEntry;
  * The state that a ring replicates. This is all that the ring knows about it.
  *
  * <p>Besides its own commands, the machine is given two kinds of entries. A configuration carries the next view
- * ({@link ViewPayload}). A {@link Dissolution} ends the ring unless it has users' data, and so the machine should accept
- * none afterwards.
+ * ({@link ViewPayload}). A {@link Dissolution} ends the ring unless it has users' data, and so the machine should
+ * accept none afterwards.
  */
 public interface RingMachine extends StateMachine {
     /** Returns the view of the last configuration that was applied, or {@link RingView#NONE}. */

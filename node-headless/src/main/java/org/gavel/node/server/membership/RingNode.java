@@ -49,7 +49,8 @@ public final class RingNode<S extends RingMachine> {
      */
     public RingNode(NodeSettings settings, Host host, NodeControl control, Supplier<S> newState) {
         this.control = control;
-        NodeRef self = new NodeRef(settings.uid(), settings.incarnation(), host.address(), settings.name(), settings.process());
+        NodeRef self = new NodeRef(
+                settings.uid(), settings.incarnation(), host.address(), settings.name(), settings.process());
         HeartbeatSettings timeouts = settings.timeouts();
         LinkSettings linkSettings = LinkSettings.DEFAULTS.withUnacknowledgedMs(timeouts.unacknowledgedMs());
         links = new LinkLayer(host, self, settings.cluster(), new LinkEvents(), linkSettings);
@@ -83,7 +84,12 @@ public final class RingNode<S extends RingMachine> {
     /** Resumes from the stored state, or starts to search for a ring. */
     public void start() {
         NodeRef self = context.self();
-        context.trace("discovery", TraceKind.START, Links.NODE_GROUP, self.uid(), "starts as " + self.name() + " at " + self.address());
+        context.trace(
+                "discovery",
+                TraceKind.START,
+                Links.NODE_GROUP,
+                self.uid(),
+                "starts as " + self.name() + " at " + self.address());
         if (new PersistentState(context.host().store()).hasMoved(self.address())) {
             links.onMoved();
         }

@@ -309,8 +309,8 @@ public final class RingParticipant<S extends RingMachine> {
         }
 
         /**
-         * Leaves the ring but keeps the replicas of other groups. Only such a group decides who may drop its replica, or
-         * else a ring that wrongly evicts nodes could cost it two at once.
+         * Leaves the ring but keeps the replicas of other groups. Only such a group decides who may drop its replica,
+         * or else a ring that wrongly evicts nodes could cost it two at once.
          */
         @Override
         public void onLeft() {

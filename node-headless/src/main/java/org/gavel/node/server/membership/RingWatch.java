@@ -114,7 +114,9 @@ final class RingWatch {
                                 List.of()));
     }
 
-    /** Returns how much longer this node's link waits for a peer. The manager and the members of another group never do. */
+    /**
+     * Returns how much longer this node's link waits for a peer. The manager and the members of another group never do.
+     */
     int waitFactor(NodeRef peer) {
         int factor = participant.view() == null
                 ? 1

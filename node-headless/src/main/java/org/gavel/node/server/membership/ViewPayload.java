@@ -21,8 +21,11 @@ public final class ViewPayload {
 
     /** Returns the view in an entry of the kind {@code CONFIG}. */
     public static RingView in(LogEntry entry) throws MalformedException {
-        JsonElement payload = JsonFields.parse(entry.body(), "the configuration").raw("payload");
-        boolean isText = payload != null && payload.isJsonPrimitive() && payload.getAsJsonPrimitive().isString();
+        JsonElement payload =
+                JsonFields.parse(entry.body(), "the configuration").raw("payload");
+        boolean isText = payload != null
+                && payload.isJsonPrimitive()
+                && payload.getAsJsonPrimitive().isString();
         return isText ? read(payload.getAsString()) : RingView.fromJson(JsonFields.of(payload, "the view"));
     }
 }

@@ -206,7 +206,9 @@ public final class Continuations {
             context.links()
                     .broadcast(
                             Links.NODE_GROUP,
-                            current.membership().discovery().hello(current.view().id()));
+                            current.membership()
+                                    .discovery()
+                                    .hello(current.view().id()));
         }
     }
 
@@ -228,7 +230,8 @@ public final class Continuations {
     private boolean isUnknownToRing(AuctionGroup sale) {
         return current.ring()
                 .state()
-                .directory().auctionOfGroup(sale.number())
+                .directory()
+                .auctionOfGroup(sale.number())
                 .filter(entry -> !EpochGeneration.isHigher(
                         sale.group().lastEpoch(), entry.group().epoch()))
                 .isEmpty();

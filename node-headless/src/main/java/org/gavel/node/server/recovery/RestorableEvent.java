@@ -99,7 +99,9 @@ public final class RestorableEvent {
     BidHistory historyOf(String id) throws MalformedException {
         Optional<DirectoryEntry> over =
                 saved.directory().auction(id).filter(entry -> entry.stage().isOver());
-        return over.isPresent() ? saved.directory().histories().of(over.get()) : histories.getOrDefault(id, new BidHistory());
+        return over.isPresent()
+                ? saved.directory().histories().of(over.get())
+                : histories.getOrDefault(id, new BidHistory());
     }
 
     public List<OpenSale> openSales() {
@@ -175,7 +177,8 @@ public final class RestorableEvent {
     }
 
     Optional<AuctionSnapshot> stateOf(String id) throws MalformedException {
-        String record = saved.directory().auction(id).map(DirectoryEntry::record).orElse("");
+        String record =
+                saved.directory().auction(id).map(DirectoryEntry::record).orElse("");
         return record.isEmpty()
                 ? Optional.ofNullable(states.get(id))
                 : Optional.of(AuctionSnapshot.fromBytes(record.getBytes(StandardCharsets.UTF_8)));

@@ -47,7 +47,8 @@ public final class StoredEvent {
 
         ringLog = ReplayedLog.replay(contents.store(), Links.RING_GROUP, ring);
         for (long group : contents.groups()) {
-            boolean unfinished = ring.directory().auctionOfGroup(group)
+            boolean unfinished = ring.directory()
+                    .auctionOfGroup(group)
                     .map(entry -> !entry.stage().isOver())
                     .orElse(!isRingWhole());
             if (group != Links.RING_GROUP && unfinished) {

@@ -31,7 +31,14 @@ public sealed interface ClusterCommand extends RingCommand {
 
         @Override
         public void addTo(JsonObject json) {
-            Json.add(json, "requestId", requestId, "reason", reason, "code", code == RefusalCode.OTHER ? null : code.word());
+            Json.add(
+                    json,
+                    "requestId",
+                    requestId,
+                    "reason",
+                    reason,
+                    "code",
+                    code == RefusalCode.OTHER ? null : code.word());
         }
 
         @Override
@@ -83,8 +90,11 @@ public sealed interface ClusterCommand extends RingCommand {
     static ClusterCommand read(String type, JsonFields in) throws MalformedException {
         return switch (type) {
             case "founded" -> new Founded();
-            case "refuse" -> new Refuse(in.text("requestId", REQUEST_ID_CHARS_MAX), in.text("reason", TEXT_CHARS_MAX),
-                in.has("code") ? in.word("code", RefusalCode.class) : RefusalCode.OTHER);
+            case "refuse" ->
+                new Refuse(
+                        in.text("requestId", REQUEST_ID_CHARS_MAX),
+                        in.text("reason", TEXT_CHARS_MAX),
+                        in.has("code") ? in.word("code", RefusalCode.class) : RefusalCode.OTHER);
             case "erase" -> Erase.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX));
             case Dissolution.TYPE -> new Dissolve(Dissolution.read(in).reason());
             default -> null;

@@ -15,7 +15,8 @@ public final class RingCommands {
         RingCommand read(String type, JsonFields in) throws MalformedException;
     }
 
-    private static final List<Family> FAMILIES = List.of(DirectoryCommand::read, ItemCommand::read, EventCommand::read, AccessCommand::read, ClusterCommand::read);
+    private static final List<Family> FAMILIES = List.of(
+            DirectoryCommand::read, ItemCommand::read, EventCommand::read, AccessCommand::read, ClusterCommand::read);
 
     private RingCommands() {}
 

@@ -14,11 +14,14 @@ public final class RingHistory {
         int entries = earlier.event().ledger().size();
         return now.foundation() == then.foundation()
                 && EpochGeneration.of(now.epoch()) == EpochGeneration.of(then.epoch())
-                && later.event().ledger().requestOf(entries).equals(earlier.event().ledger().requestOf(entries))
+                && later.event()
+                        .ledger()
+                        .requestOf(entries)
+                        .equals(earlier.event().ledger().requestOf(entries))
                 && later.event().web().version() >= earlier.event().web().version()
                 && later.event().paddles().containsAll(earlier.event().paddles())
-                && earlier.directory().auctions().stream().allMatch(sale -> later.directory().auctionOfRequest(
-                                sale.assignment().requestId())
+                && earlier.directory().auctions().stream().allMatch(sale -> later.directory()
+                        .auctionOfRequest(sale.assignment().requestId())
                         .filter(same -> sale.lacksLots() || !same.lacksLots())
                         .filter(same -> !sale.stage().isOver() || same.stage() == sale.stage())
                         .isPresent());

@@ -35,17 +35,20 @@ import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * The auction house's replicated state of the ring (protocol.md section 8). It hands each command to its part, applies a
- * client's request only once, and makes the snapshot. Whatever the bytes of an entry are, it is accepted or rejected with
- * a sentence, and nothing is thrown.
+ * The auction house's replicated state of the ring (protocol.md section 8). It hands each command to its part, applies
+ * a client's request only once, and makes the snapshot. Whatever the bytes of an entry are, it is accepted or rejected
+ * with a sentence, and nothing is thrown.
  */
 public final class RingState implements RingMachine {
-    private static final String MERGING = "this ring is merging with another ring of the cluster; try again in a moment";
+    private static final String MERGING =
+            "this ring is merging with another ring of the cluster; try again in a moment";
 
     /** Equal states must have equal snapshots in every version, so the fields keep this order. New ones follow. */
-    private static final List<String> FIELD_ORDER = List.of(("view founded dissolved auctionsStarted items auctions answers people machines operators"
-            + " ledger desks paddles stock erasure external web reservedPaddles sharesNodes united"
-            + " skippedPaddles unbilledForgotten histories").split(" "));
+    private static final List<String> FIELD_ORDER =
+            List.of(("view founded dissolved auctionsStarted items auctions answers people machines operators"
+                            + " ledger desks paddles stock erasure external web reservedPaddles sharesNodes united"
+                            + " skippedPaddles unbilledForgotten histories")
+                    .split(" "));
 
     private final RequestAnswers answers = new RequestAnswers();
     private final ItemState items = new ItemState(answers);
@@ -104,7 +107,8 @@ public final class RingState implements RingMachine {
     @Override
     public boolean isUsersData(LogEntry entry) {
         try {
-            return entry.kind() == LogEntry.Kind.COMMAND && RingCommands.parse(entry.body()).isUsersData();
+            return entry.kind() == LogEntry.Kind.COMMAND
+                    && RingCommands.parse(entry.body()).isUsersData();
         } catch (MalformedException e) {
             return false; // The entry will be rejected.
         }
@@ -166,7 +170,9 @@ public final class RingState implements RingMachine {
         } catch (MalformedException e) {
             return RingOutcome.rejected(RingOutcome.UNKNOWN, e.getMessage());
         }
-        RingOutcome outcome = command instanceof ClientCommand request && !request.isIdempotent() ? applyOnce(request) : applyToPart(command);
+        RingOutcome outcome = command instanceof ClientCommand request && !request.isIdempotent()
+                ? applyOnce(request)
+                : applyToPart(command);
         directory.afterCommand(command);
         return outcome;
     }
@@ -174,7 +180,10 @@ public final class RingState implements RingMachine {
     /** A request that comes again gets its auction, or else the answer that it had. */
     private RingOutcome applyOnce(ClientCommand command) {
         String requestId = command.requestId();
-        Optional<RingOutcome> earlier = directory.auctionOfRequest(requestId).map(auction -> RingOutcome.repeated(command.type(), auction)).or(() -> answerTo(requestId, command.type()));
+        Optional<RingOutcome> earlier = directory
+                .auctionOfRequest(requestId)
+                .map(auction -> RingOutcome.repeated(command.type(), auction))
+                .or(() -> answerTo(requestId, command.type()));
         if (earlier.isPresent()) {
             return earlier.get();
         }
@@ -237,14 +246,18 @@ public final class RingState implements RingMachine {
 
     // ---------------------------------------------------------------- answers
 
-    /** Returns the answer to a request that began no auction, unless the ring has not decided it or has forgotten it. */
+    /**
+     * Returns the answer to a request that began no auction, unless the ring has not decided it or has forgotten it.
+     */
     public Optional<RingOutcome> answerTo(String requestId) {
         return answerTo(requestId, "");
     }
 
     /** The ledger keeps its request IDs permanently, so even a very late retry does not repeat an entry. */
     private Optional<RingOutcome> answerTo(String requestId, String type) {
-        return event.ledger().numberOf(requestId) > 0 ? Optional.of(new RingOutcome(type, true, "", 0, "", true, "")) : answers.of(requestId, type);
+        return event.ledger().numberOf(requestId) > 0
+                ? Optional.of(new RingOutcome(type, true, "", 0, "", true, ""))
+                : answers.of(requestId, type);
     }
 
     /** Returns the code with which a request was refused. */
@@ -273,7 +286,8 @@ public final class RingState implements RingMachine {
         JsonObject own = Json.object("view", view.toJson(), "founded", founded, "dissolved", dissolved);
         Json.add(own, "answers", answers.toJson(), "erasure", erasure.isEmpty() ? null : erasure);
         Map<String, JsonElement> fields = new LinkedHashMap<>();
-        Stream.of(own, items.toJson(), directory.toJson(), event.toJson(), access.toJson()).forEach(part -> fields.putAll(part.asMap()));
+        Stream.of(own, items.toJson(), directory.toJson(), event.toJson(), access.toJson())
+                .forEach(part -> fields.putAll(part.asMap()));
         JsonObject json = new JsonObject();
         FIELD_ORDER.stream().filter(fields::containsKey).forEach(name -> json.add(name, fields.remove(name)));
         fields.forEach(json::add);
@@ -284,12 +298,14 @@ public final class RingState implements RingMachine {
     @Override
     public void restore(byte[] snapshot) throws MalformedException {
         JsonFields in = JsonFields.parse(snapshot, "the ring's snapshot");
-        List.of(read(in), items.read(in), directory.read(in), event.read(in), access.read(in)).forEach(Runnable::run);
+        List.of(read(in), items.read(in), directory.read(in), event.read(in), access.read(in))
+                .forEach(Runnable::run);
     }
 
     private Runnable read(JsonFields in) throws MalformedException {
         RingView readView = RingView.fromJson(JsonFields.of(in.raw("view"), "the view"));
-        Map<String, RequestAnswers.Answer> readAnswers = RequestAnswers.fromJson(in.objects("answers", RequestAnswers.KEPT_MAX));
+        Map<String, RequestAnswers.Answer> readAnswers =
+                RequestAnswers.fromJson(in.objects("answers", RequestAnswers.KEPT_MAX));
         boolean isFounded = in.flagOr("founded", false);
         boolean isDissolved = in.flagOr("dissolved", false);
         String readErasure = in.textOr("erasure", RingCommand.REQUEST_ID_CHARS_MAX, "");

@@ -73,13 +73,13 @@ public final class SalvagedRing {
 
     /** Returns true if the ring lists the auction of this group as unfinished, or is older than its start. */
     public static boolean belongsTo(RingState ring, long group, AuctionTerms terms) {
-        return ring.directory().auction(terms.auctionId())
+        return ring.directory()
+                .auction(terms.auctionId())
                 .map(entry ->
                         entry.assignment().group() == group && !entry.stage().isOver())
-                .orElseGet(() ->
-                        number(terms) > ring.directory().auctionsStarted()
-                                && ring.directory().auctionsRunning().stream().noneMatch(entry -> entry.itemId()
-                                        .equals(terms.item().id())));
+                .orElseGet(() -> number(terms) > ring.directory().auctionsStarted()
+                        && ring.directory().auctionsRunning().stream().noneMatch(entry -> entry.itemId()
+                                .equals(terms.item().id())));
     }
 
     /** Lists an auction whose start the ring has lost. It keeps its ID, and later auctions count on from there. */
@@ -101,8 +101,10 @@ public final class SalvagedRing {
         JsonObject json = ring.toJson();
         json.getAsJsonArray("items")
                 .asList()
-                .removeIf(known -> known.equals(
-                        ring.items().item(terms.item().id()).map(CatalogueItem::toJson).orElse(null)));
+                .removeIf(known -> known.equals(ring.items()
+                        .item(terms.item().id())
+                        .map(CatalogueItem::toJson)
+                        .orElse(null)));
         json.getAsJsonArray("items").add(item.toJson());
         json.getAsJsonArray("auctions")
                 .add(new DirectoryEntry(assignment, nobody, AuctionStage.RUNNING, false, "", "").toJson());

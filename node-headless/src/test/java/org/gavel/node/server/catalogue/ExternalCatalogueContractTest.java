@@ -64,7 +64,8 @@ public class ExternalCatalogueContractTest extends CatalogueContract {
                         () -> world.manager()
                                 .inside()
                                 .ringState()
-                                .items().external()
+                                .items()
+                                .external()
                                 .obligations()
                                 .isEmpty(),
                         WAIT_MS))

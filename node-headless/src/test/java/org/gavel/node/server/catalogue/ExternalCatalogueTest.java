@@ -176,7 +176,8 @@ class ExternalCatalogueTest {
         until(() -> state().items().item("vase").isPresent());
         tables.edit(item("vase").withPrices(99_00L, null), null);
         assertThatThrownBy(() -> await(start)).hasMessageContaining("changed in the meantime");
-        assertThat(state().directory().auction(start("vase"))
+        assertThat(state().directory()
+                        .auction(start("vase"))
                         .orElseThrow()
                         .assignment()
                         .item()

@@ -54,14 +54,26 @@ class CounterRingTest {
         for (Node node : nodes) {
             assertThat(node.ring().leader()).isEqualTo(manager.self());
             assertThat(node.ring().view().nodes())
-                    .containsExactlyInAnyOrderElementsOf(nodes.stream().map(Node::self).toList());
+                    .containsExactlyInAnyOrderElementsOf(
+                            nodes.stream().map(Node::self).toList());
             assertThat(node.ring().state().count).isEqualTo(count);
         }
     }
 
     private Node start(String name, long id) {
         SimulatedHost host = network.newHost(name);
-        NodeSettings settings = new NodeSettings("example", new Uid(id), 1, name, host.process(), NodeSettings.HEARTBEAT_MS, NodeSettings.MIN_FOLLOWERS, NodeSettings.FOUNDERS, 0, false, true);
+        NodeSettings settings = new NodeSettings(
+                "example",
+                new Uid(id),
+                1,
+                name,
+                host.process(),
+                NodeSettings.HEARTBEAT_MS,
+                NodeSettings.MIN_FOLLOWERS,
+                NodeSettings.FOUNDERS,
+                0,
+                false,
+                true);
         NodeControl control = refusal -> {
             throw new AssertionError(refusal);
         };
@@ -124,7 +136,8 @@ class CounterRingTest {
 
         @Override
         public boolean isUsersData(LogEntry entry) {
-            return entry.kind() == LogEntry.Kind.COMMAND && Dissolution.in(entry).isEmpty();
+            return entry.kind() == LogEntry.Kind.COMMAND
+                    && Dissolution.in(entry).isEmpty();
         }
 
         @Override

@@ -116,7 +116,8 @@ class BuiltInCatalogueTest extends CatalogueContract {
     @Test
     void shouldNotDissolveARingWhoseItemsWereChanged() {
         importLots(0, 1);
-        assertThat(lab.say(new ClusterCommand.Dissolve("another ring")).accepted()).isFalse();
+        assertThat(lab.say(new ClusterCommand.Dissolve("another ring")).accepted())
+                .isFalse();
     }
 
     @Test

@@ -31,7 +31,8 @@ class OwnedNamesOfRingTest {
         restored.restore(state.snapshot());
         for (RingState ring : new RingState[] {state, restored}) {
             assertThat(ring.access().people().isOwnedByOther("ANNA", "phone")).isTrue();
-            assertThat(ring.access().people().isOwnedByOther(new Uid(1), "phone")).isTrue();
+            assertThat(ring.access().people().isOwnedByOther(new Uid(1), "phone"))
+                    .isTrue();
             assertThat(ring.access().machines().of("anna"))
                     .as("node names are separate from people's names")
                     .isNull();

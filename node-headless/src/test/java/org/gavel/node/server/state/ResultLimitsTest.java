@@ -56,7 +56,8 @@ class ResultLimitsTest {
         RingOutcome claimed = lab.say(claim);
         assertThat(claimed.accepted()).as(claimed.reason()).isTrue();
         String result = SaleRecord.with(RingLab.closed(sold), claim.start().sale() == null ? "" : RECORD);
-        assertThat(lab.say(new DirectoryCommand.Settle(claimed.auctionId(), result)).accepted())
+        assertThat(lab.say(new DirectoryCommand.Settle(claimed.auctionId(), result))
+                        .accepted())
                 .isTrue();
         lab.say(new DirectoryCommand.Freed(claimed.auctionId()));
         return claimed.auctionId();
@@ -127,7 +128,9 @@ class ResultLimitsTest {
         run(ofOldLog(claimSale("spring")), false);
         run(ofOldLog(claimSale("summer")), false);
 
-        assertThat(ring.directory().auctions()).extracting(DirectoryEntry::lacksLots).containsExactly(true, false);
+        assertThat(ring.directory().auctions())
+                .extracting(DirectoryEntry::lacksLots)
+                .containsExactly(true, false);
         assertThat(ring.directory().auctionsForgotten()).isOne();
         assertThat(ring.snapshot()).asString(StandardCharsets.UTF_8).doesNotContain("unbilledForgotten");
         runUnsold(3);

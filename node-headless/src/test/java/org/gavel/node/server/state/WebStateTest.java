@@ -225,7 +225,8 @@ class WebStateTest {
                 new ClusterCommand.Erase("erase", "e1"))) {
             assertThat(restored.apply(next.toBytes())).isEqualTo(ring.apply(next.toBytes()));
             assertThat(restored.snapshot()).isEqualTo(ring.snapshot());
-            assertThat(restored.event().webPage(Position.START)).isEqualTo(ring.event().webPage(Position.START));
+            assertThat(restored.event().webPage(Position.START))
+                    .isEqualTo(ring.event().webPage(Position.START));
             names.add(restored.event().web().guest(new Uid(1)).orElseThrow().name());
         }
         assertThat(names.subList(0, 2)).containsExactly("Anna", "Ana");

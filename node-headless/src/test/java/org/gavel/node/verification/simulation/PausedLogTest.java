@@ -72,7 +72,8 @@ class PausedLogTest {
                 && world.manager()
                         .inside()
                         .ringState()
-                        .directory().auction(auctionId)
+                        .directory()
+                        .auction(auctionId)
                         .filter(auction -> auction.stage() == AuctionStage.FINISHED && auction.freed())
                         .isPresent();
     }

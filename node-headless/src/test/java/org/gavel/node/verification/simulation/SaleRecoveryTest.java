@@ -375,7 +375,8 @@ class SaleRecoveryTest {
         long knownEpoch = nodeOf(again)
                 .inside()
                 .ringState()
-                .directory().auction(event.auctionId)
+                .directory()
+                .auction(event.auctionId)
                 .orElseThrow()
                 .group()
                 .epoch();
@@ -406,7 +407,8 @@ class SaleRecoveryTest {
         return world.manager()
                 .inside()
                 .ringState()
-                .directory().auction(event.auctionId)
+                .directory()
+                .auction(event.auctionId)
                 .orElseThrow()
                 .group()
                 .epoch();

@@ -42,7 +42,8 @@ class StaleDirectoryTest {
         assertThat(auctioneer
                         .inside()
                         .ringState()
-                        .directory().auction(event.auctionId)
+                        .directory()
+                        .auction(event.auctionId)
                         .orElseThrow()
                         .group()
                         .activeNode()

@@ -19,7 +19,8 @@ public sealed interface AccessCommand extends RingCommand {
      * @param isMachine true for a node's name, and false for a person's
      * @param isMoved true if the present owner loses the name
      */
-    record Name(String requestId, boolean isMachine, boolean isMoved, OwnedNames.Owner owner) implements AccessCommand, ClientCommand {
+    record Name(String requestId, boolean isMachine, boolean isMoved, OwnedNames.Owner owner)
+            implements AccessCommand, ClientCommand {
         @Override
         public void addTo(JsonObject json) {
             Json.add(json, "requestId", requestId, "machine", isMachine, "moved", isMoved, "owner", owner.toJson());
@@ -47,7 +48,12 @@ public sealed interface AccessCommand extends RingCommand {
     /** Reads the command that has this type in the log, or returns null if it is none of these. */
     static AccessCommand read(String type, JsonFields in) throws MalformedException {
         return switch (type) {
-            case "name" -> new Name(in.text("requestId", REQUEST_ID_CHARS_MAX), in.flagOr("machine", false), in.flagOr("moved", false), OwnedNames.Owner.fromJson(in.object("owner", "the owner")));
+            case "name" ->
+                new Name(
+                        in.text("requestId", REQUEST_ID_CHARS_MAX),
+                        in.flagOr("machine", false),
+                        in.flagOr("moved", false),
+                        OwnedNames.Owner.fromJson(in.object("owner", "the owner")));
             case "said" -> new Said(OperatorLog.Command.fromJson(in.object("word", "the operator's command")));
             default -> null;
         };

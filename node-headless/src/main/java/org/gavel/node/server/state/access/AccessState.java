@@ -50,8 +50,10 @@ public final class AccessState {
     /** Reads this part of a snapshot, and returns the action that installs it. */
     public Runnable read(JsonFields snapshot) throws MalformedException {
         List<OwnedNames.Owner> readPeople = snapshot.list("people", OwnedNames.NAMES_MAX, OwnedNames.Owner::fromJson);
-        List<OwnedNames.Owner> readMachines = snapshot.list("machines", OwnedNames.NAMES_MAX, OwnedNames.Owner::fromJson);
-        List<OperatorLog.Command> readCommands = snapshot.list("operators", OperatorLog.KEPT_MAX, OperatorLog.Command::fromJson);
+        List<OwnedNames.Owner> readMachines =
+                snapshot.list("machines", OwnedNames.NAMES_MAX, OwnedNames.Owner::fromJson);
+        List<OperatorLog.Command> readCommands =
+                snapshot.list("operators", OperatorLog.KEPT_MAX, OperatorLog.Command::fromJson);
         return () -> {
             people.replaceAll(readPeople);
             machines.replaceAll(readMachines);

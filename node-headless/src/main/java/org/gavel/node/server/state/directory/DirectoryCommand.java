@@ -28,35 +28,78 @@ public sealed interface DirectoryCommand extends RingCommand {
      * @param sale a sale of many lots, or null if {@code itemId} names an item of the catalogue
      * @param row the item as it was found in an external catalogue, or null
      */
-    record Start(String itemId, String requestId, Uid seller, String sellerName, long durationMs, Long startPriceCents, Long reserveCents, Item sale,
-                 Item row) {
+    record Start(
+            String itemId,
+            String requestId,
+            Uid seller,
+            String sellerName,
+            long durationMs,
+            Long startPriceCents,
+            Long reserveCents,
+            Item sale,
+            Item row) {
         /** A start for which nothing was looked up in an external catalogue. */
-        public Start(String itemId, String requestId, Uid seller, String sellerName, long durationMs, Long startPriceCents, Long reserveCents, Item sale) {
+        public Start(
+                String itemId,
+                String requestId,
+                Uid seller,
+                String sellerName,
+                long durationMs,
+                Long startPriceCents,
+                Long reserveCents,
+                Item sale) {
             this(itemId, requestId, seller, sellerName, durationMs, startPriceCents, reserveCents, sale, null);
         }
 
         /** Returns the same start with the item that an external catalogue has for it. */
         public Start withRow(Item found) {
-            return new Start(itemId, requestId, seller, sellerName, durationMs, startPriceCents, reserveCents, sale, found);
+            return new Start(
+                    itemId, requestId, seller, sellerName, durationMs, startPriceCents, reserveCents, sale, found);
         }
     }
 
     /**
      * Claims an item for a new auction on these nodes (ring order) with these acceptors.
      *
-     * @param keepsBills whether the ring records the auction's currency, and from then on keeps all that bills depend on; false before log format 19
+     * @param keepsBills whether the ring records the auction's currency, and from then on keeps all that bills depend
+     *     on; false before log format 19
      */
-    record Claim(Start start, List<NodeRef> members, List<Acceptor> acceptors, boolean keepsBills) implements DirectoryCommand, ClientCommand {
+    record Claim(Start start, List<NodeRef> members, List<Acceptor> acceptors, boolean keepsBills)
+            implements DirectoryCommand, ClientCommand {
         public Claim(Start start, List<NodeRef> members, List<Acceptor> acceptors) {
             this(start, members, acceptors, true);
         }
 
         @Override
         public void addTo(JsonObject json) {
-            Json.add(json, "itemId", start.itemId(), "requestId", start.requestId(), "clientUid", start.seller().toString(), "sellerName", start.sellerName(),
-                "durationMs", start.durationMs(), "startPriceCents", start.startPriceCents(), "reserveCents", start.reserveCents(),
-                "sale", start.sale() == null ? null : start.sale().toJson(), "members", Json.array(members, NodeJson::write), "acceptors", Json.array(acceptors, NodeJson::write));
-            Json.add(json, "row", start.row() == null ? null : start.row().toJson(), "keepsBills", keepsBills ? true : null);
+            Json.add(
+                    json,
+                    "itemId",
+                    start.itemId(),
+                    "requestId",
+                    start.requestId(),
+                    "clientUid",
+                    start.seller().toString(),
+                    "sellerName",
+                    start.sellerName(),
+                    "durationMs",
+                    start.durationMs(),
+                    "startPriceCents",
+                    start.startPriceCents(),
+                    "reserveCents",
+                    start.reserveCents(),
+                    "sale",
+                    start.sale() == null ? null : start.sale().toJson(),
+                    "members",
+                    Json.array(members, NodeJson::write),
+                    "acceptors",
+                    Json.array(acceptors, NodeJson::write));
+            Json.add(
+                    json,
+                    "row",
+                    start.row() == null ? null : start.row().toJson(),
+                    "keepsBills",
+                    keepsBills ? true : null);
         }
 
         @Override
@@ -91,11 +134,22 @@ public sealed interface DirectoryCommand extends RingCommand {
         }
     }
 
-    /** Records the auctioneer of an epoch, unless a later one is known. An empty list leaves the members as they are. */
+    /**
+     * Records the auctioneer of an epoch, unless a later one is known. An empty list leaves the members as they are.
+     */
     record Activated(String auctionId, long epoch, Uid active, List<Uid> members) implements DirectoryCommand {
         @Override
         public void addTo(JsonObject json) {
-            Json.add(json, "auctionId", auctionId, "epoch", epoch, "active", active.toString(), "members", Json.array(members, Uid::toString));
+            Json.add(
+                    json,
+                    "auctionId",
+                    auctionId,
+                    "epoch",
+                    epoch,
+                    "active",
+                    active.toString(),
+                    "members",
+                    Json.array(members, Uid::toString));
         }
 
         @Override
@@ -220,15 +274,24 @@ public sealed interface DirectoryCommand extends RingCommand {
         return switch (type) {
             case "claim" -> readClaim(in);
             case "elect" -> new Elect(auctionId(in));
-            case "activated" -> new Activated(auctionId(in), in.number("epoch"), in.uid("active"),
-                    in.uids("members", DirectoryEntry.Group.MEMBERS_MAX));
-            case "members" -> new Members(auctionId(in), in.list("members", DirectoryEntry.Group.MEMBERS_MAX, NodeJson::readNode));
+            case "activated" ->
+                new Activated(
+                        auctionId(in),
+                        in.number("epoch"),
+                        in.uid("active"),
+                        in.uids("members", DirectoryEntry.Group.MEMBERS_MAX));
+            case "members" ->
+                new Members(auctionId(in), in.list("members", DirectoryEntry.Group.MEMBERS_MAX, NodeJson::readNode));
             case "lapse" -> new Lapse(auctionId(in), in.textOr("reason", TEXT_CHARS_MAX, ""));
-            case "settle" -> new Settle(auctionId(in), in.text("result", DirectoryEntry.RESULT_CHARS_MAX + DirectoryEntry.RECORD_CHARS_MAX),
-                    in.textOr("history", Integer.MAX_VALUE, ""));
+            case "settle" ->
+                new Settle(
+                        auctionId(in),
+                        in.text("result", DirectoryEntry.RESULT_CHARS_MAX + DirectoryEntry.RECORD_CHARS_MAX),
+                        in.textOr("history", Integer.MAX_VALUE, ""));
             case "late" -> new Late(LateBid.fromJson(in.object("bid", "the late bid")), in.number("atMs"));
             case "retitle" -> new Retitle(auctionId(in), in.text("title", Item.TITLE_CHARS_MAX));
-            case "release" -> new Release(in.text("itemId", TEXT_CHARS_MAX), in.text("requestId", REQUEST_ID_CHARS_MAX));
+            case "release" ->
+                new Release(in.text("itemId", TEXT_CHARS_MAX), in.text("requestId", REQUEST_ID_CHARS_MAX));
             case "freed" -> new Freed(auctionId(in));
             case "share" -> new Share();
             case "unite" -> new Unite();
@@ -241,11 +304,20 @@ public sealed interface DirectoryCommand extends RingCommand {
     }
 
     private static Claim readClaim(JsonFields in) throws MalformedException {
-        Start start = new Start(in.text("itemId", TEXT_CHARS_MAX), in.text("requestId", REQUEST_ID_CHARS_MAX), in.uid("clientUid"),
-                in.textOr("sellerName", TEXT_CHARS_MAX, ""), in.number("durationMs"), in.numberOr("startPriceCents", null),
-                in.numberOr("reserveCents", null), in.has("sale") ? Item.fromJson(in.object("sale", "the sale")) : null,
+        Start start = new Start(
+                in.text("itemId", TEXT_CHARS_MAX),
+                in.text("requestId", REQUEST_ID_CHARS_MAX),
+                in.uid("clientUid"),
+                in.textOr("sellerName", TEXT_CHARS_MAX, ""),
+                in.number("durationMs"),
+                in.numberOr("startPriceCents", null),
+                in.numberOr("reserveCents", null),
+                in.has("sale") ? Item.fromJson(in.object("sale", "the sale")) : null,
                 in.has("row") ? Item.fromJson(in.object("row", "the item")) : null);
-        return new Claim(start, in.list("members", DirectoryEntry.Group.MEMBERS_MAX, NodeJson::readNode),
-                in.list("acceptors", DirectoryEntry.Group.MEMBERS_MAX, NodeJson::readAcceptor), in.flagOr("keepsBills", false));
+        return new Claim(
+                start,
+                in.list("members", DirectoryEntry.Group.MEMBERS_MAX, NodeJson::readNode),
+                in.list("acceptors", DirectoryEntry.Group.MEMBERS_MAX, NodeJson::readAcceptor),
+                in.flagOr("keepsBills", false));
     }
 }

@@ -23,12 +23,18 @@ import org.gavel.protocol.wire.MalformedException;
 
 /** The part of the ring's state that lists the auctions, with their nodes, results and histories. */
 public final class DirectoryState {
-    /** A ring whose nodes are shared runs at most this many auctions, because one computer may have to hold them all. */
+    /**
+     * A ring whose nodes are shared runs at most this many auctions, because one computer may have to hold them all.
+     */
     public static final int SHARED_AUCTIONS_MAX = 16;
 
     /** An auction's group number has the generation of its ring above this many bits. */
     public static final int GENERATION_SHIFT = 24;
-    private static final int ENTRIES_READ_MAX = ResultLimits.DEFAULTS.unbilledMax() + ResultLimits.DEFAULTS.billedMax() + ItemCatalogue.ITEMS_MAX + RingView.MEMBERS_MAX;
+
+    private static final int ENTRIES_READ_MAX = ResultLimits.DEFAULTS.unbilledMax()
+            + ResultLimits.DEFAULTS.billedMax()
+            + ItemCatalogue.ITEMS_MAX
+            + RingView.MEMBERS_MAX;
 
     private final ItemState items;
     private final Supplier<RingView> view;
@@ -45,7 +51,8 @@ public final class DirectoryState {
      *
      * @param eventCurrency gives the currency of all auctions, or an empty string outside an event
      */
-    public DirectoryState(ResultLimits limits, ItemState items, Supplier<RingView> view, Supplier<String> eventCurrency) {
+    public DirectoryState(
+            ResultLimits limits, ItemState items, Supplier<RingView> view, Supplier<String> eventCurrency) {
         this.items = items;
         this.view = view;
         this.eventCurrency = eventCurrency;
@@ -68,7 +75,10 @@ public final class DirectoryState {
         return auctionsStarted;
     }
 
-    /** Returns all auctions that are known: those with busy nodes in the order of their starts, the others of their ends. */
+    /**
+     * Returns all auctions that are known: those with busy nodes in the order of their starts, the others of their
+     * ends.
+     */
     public List<DirectoryEntry> auctions() {
         return directory.all();
     }
@@ -83,7 +93,9 @@ public final class DirectoryState {
     }
 
     public Optional<DirectoryEntry> auctionOfGroup(long group) {
-        return directory.all().stream().filter(e -> e.assignment().group() == group).findFirst();
+        return directory.all().stream()
+                .filter(e -> e.assignment().group() == group)
+                .findFirst();
     }
 
     public Optional<DirectoryEntry> auctionOfRequest(String requestId) {
@@ -95,7 +107,10 @@ public final class DirectoryState {
         return histories;
     }
 
-    /** Returns how many auctions that may have had bills are missing from the directory. Only versions before 0.8 dropped those. */
+    /**
+     * Returns how many auctions that may have had bills are missing from the directory. Only versions before 0.8
+     * dropped those.
+     */
     public long auctionsForgotten() {
         return auctionsStarted - directory.all().size() - directory.unbilledForgotten();
     }
@@ -117,25 +132,45 @@ public final class DirectoryState {
         if (refusal != null) {
             return RingOutcome.rejected(command.type(), refusal);
         }
-        CatalogueItem item = items.item(start.itemId()).orElseGet(() -> CatalogueItem.available(start.row() == null ? start.sale() : start.row()));
+        CatalogueItem item = items.item(start.itemId())
+                .orElseGet(() -> CatalogueItem.available(start.row() == null ? start.sale() : start.row()));
         auctionsStarted++;
-        Assignment assignment = new Assignment(start.itemId() + "-" + auctionsStarted, groupNumber(),
-                item.item().withPrices(start.startPriceCents(), start.reserveCents()), start.seller(), start.sellerName(), start.durationMs(),
-                start.requestId(), command.keepsBills() && start.sale() == null ? currencyOf(item.item()) : null);
-        DirectoryEntry entry = new DirectoryEntry(assignment,
-                new DirectoryEntry.Group(command.members(), command.acceptors(), List.of(), List.of(), Uid.NOBODY, 0), AuctionStage.ASSIGNED, false, "", "");
+        Assignment assignment = new Assignment(
+                start.itemId() + "-" + auctionsStarted,
+                groupNumber(),
+                item.item().withPrices(start.startPriceCents(), start.reserveCents()),
+                start.seller(),
+                start.sellerName(),
+                start.durationMs(),
+                start.requestId(),
+                command.keepsBills() && start.sale() == null ? currencyOf(item.item()) : null);
+        DirectoryEntry entry = new DirectoryEntry(
+                assignment,
+                new DirectoryEntry.Group(command.members(), command.acceptors(), List.of(), List.of(), Uid.NOBODY, 0),
+                AuctionStage.ASSIGNED,
+                false,
+                "",
+                "");
         items.stock().claim(item, entry.auctionId());
         if (start.row() != null) {
             String cluster = Long.toHexString(view.get().id().foundation());
-            items.external().hold(new ItemClaim(assignment.item().id(), cluster, assignment.auctionId(), assignment.requestId()));
+            items.external()
+                    .hold(new ItemClaim(
+                            assignment.item().id(), cluster, assignment.auctionId(), assignment.requestId()));
         }
         directory.put(entry);
         return RingOutcome.accepted(command.type(), entry);
     }
 
-    /** The nodes that an operator has removed may count on from the same auction, so each generation has its own numbers. */
+    /**
+     * The nodes that an operator has removed may count on from the same auction, so each generation has its own
+     * numbers.
+     */
     private long groupNumber() {
-        return view.get().id().foundation() + (EpochGeneration.of(view.get().id().epoch()) << GENERATION_SHIFT) + 1 + auctionsStarted;
+        return view.get().id().foundation()
+                + (EpochGeneration.of(view.get().id().epoch()) << GENERATION_SHIFT)
+                + 1
+                + auctionsStarted;
     }
 
     RingOutcome release(DirectoryCommand.Release command) {
@@ -144,9 +179,12 @@ public final class DirectoryState {
             return RingOutcome.rejected(command.type(), ItemStock.unknownItem(command.itemId()));
         }
         if (item.status() != ItemStatus.CLAIMED) {
-            return RingOutcome.rejected(command.type(), item.status() == ItemStatus.SOLD
-                    ? "item '" + command.itemId() + "' was sold in " + item.auctionId() + "; a sold item cannot be released"
-                    : "item '" + command.itemId() + "' is already available; there is nothing to release");
+            return RingOutcome.rejected(
+                    command.type(),
+                    item.status() == ItemStatus.SOLD
+                            ? "item '" + command.itemId() + "' was sold in " + item.auctionId()
+                                    + "; a sold item cannot be released"
+                            : "item '" + command.itemId() + "' is already available; there is nothing to release");
         }
         items.stock().release(item);
         DirectoryEntry entry = directory.byId(item.auctionId()).orElse(null);
@@ -154,7 +192,8 @@ public final class DirectoryState {
             return RingOutcome.accepted(command.type());
         }
         if (!entry.stage().isOver()) {
-            entry = entry.withResult(AuctionStage.CANCELLED, DirectoryEntry.cancelled("released by the operator")).asFreed();
+            entry = entry.withResult(AuctionStage.CANCELLED, DirectoryEntry.cancelled("released by the operator"))
+                    .asFreed();
             directory.put(entry);
         }
         return RingOutcome.accepted(command.type(), entry);
@@ -167,9 +206,15 @@ public final class DirectoryState {
 
     // ---------------------------------------------------------------- changes of the other parts
 
-    /** An organiser can still correct the event's currency while its running auctions have no bids. Those that are over keep theirs. */
+    /**
+     * An organiser can still correct the event's currency while its running auctions have no bids. Those that are over
+     * keep theirs.
+     */
     public void followEventCurrency() {
-        auctionsRunning().stream().filter(e -> e.assignment().currency() != null).forEach(e -> directory.put(e.withCurrency(currencyOf(e.assignment().item()))));
+        auctionsRunning().stream()
+                .filter(e -> e.assignment().currency() != null)
+                .forEach(e ->
+                        directory.put(e.withCurrency(currencyOf(e.assignment().item()))));
     }
 
     /** Returns why the ledger may not take this change. */
@@ -189,8 +234,13 @@ public final class DirectoryState {
 
     /** Draws the consequences of any part's command, even of one that was rejected or repeated. */
     public void afterCommand(RingCommand command) {
-        items.external().update(items.stock(), auctionId -> directory.byId(auctionId).orElseThrow().result());
-        if (command instanceof DirectoryCommand.Claim || command instanceof DirectoryCommand.Activated || command instanceof DirectoryCommand.Unite) {
+        items.external()
+                .update(
+                        items.stock(),
+                        auctionId -> directory.byId(auctionId).orElseThrow().result());
+        if (command instanceof DirectoryCommand.Claim
+                || command instanceof DirectoryCommand.Activated
+                || command instanceof DirectoryCommand.Unite) {
             duties.assignAllMembers();
         }
     }

@@ -55,30 +55,43 @@ public final class Duties {
 
     /** Returns another auction that keeps a node from serving the given one, which is null for a new auction. */
     public Optional<DirectoryEntry> busyElsewhere(NodeRef node, DirectoryEntry wanted) {
-        return sharesNodes ? Optional.empty() : auctionOf(node).filter(other -> wanted == null || !other.auctionId().equals(wanted.auctionId()));
+        return sharesNodes
+                ? Optional.empty()
+                : auctionOf(node)
+                        .filter(other -> wanted == null || !other.auctionId().equals(wanted.auctionId()));
     }
 
     /** Returns true if the node does not serve the auction, and nothing keeps it from doing so. */
     public boolean mayJoin(NodeRef node, DirectoryEntry auction) {
-        return auction.group().members().stream().noneMatch(node::sameStart) && busyElsewhere(node, auction).isEmpty();
+        return auction.group().members().stream().noneMatch(node::sameStart)
+                && busyElsewhere(node, auction).isEmpty();
     }
 
     /** Returns the members that can take one more auction, in ring order. The manager is never one of them. */
     public List<NodeRef> availableNodes() {
-        return view.get().nodes().stream().filter(n -> !n.uid().equals(view.get().inm()) && busyElsewhere(n, null).isEmpty()).toList();
+        return view.get().nodes().stream()
+                .filter(n -> !n.uid().equals(view.get().inm())
+                        && busyElsewhere(n, null).isEmpty())
+                .toList();
     }
 
-    /** Returns a member's duty. A manager that also serves an auction, for want of idle nodes, counts as the manager. */
+    /**
+     * Returns a member's duty. A manager that also serves an auction, for want of idle nodes, counts as the manager.
+     */
     public Duty dutyOf(Uid uid) {
         if (uid.equals(view.get().inm())) {
             return Duty.INM;
         }
-        return auctionOf(uid).map(e -> e.group().active().equals(uid) ? Duty.ACTIVE : Duty.FOLLOWER).orElse(Duty.IDLE);
+        return auctionOf(uid)
+                .map(e -> e.group().active().equals(uid) ? Duty.ACTIVE : Duty.FOLLOWER)
+                .orElse(Duty.IDLE);
     }
 
     /** Returns the members that wait for an assignment, in ring order. */
     public List<NodeRef> idleNodes() {
-        return view.get().nodes().stream().filter(n -> dutyOf(n.uid()) == Duty.IDLE).toList();
+        return view.get().nodes().stream()
+                .filter(n -> dutyOf(n.uid()) == Duty.IDLE)
+                .toList();
     }
 
     RingOutcome share(DirectoryCommand.Share command) {
@@ -86,10 +99,14 @@ public final class Duties {
         return RingOutcome.accepted(command.type());
     }
 
-    /** The first acceptors of an older sale may have been replaced long ago, so none of them may begin its log again. */
+    /**
+     * The first acceptors of an older sale may have been replaced long ago, so none of them may begin its log again.
+     */
     RingOutcome unite(DirectoryCommand.Unite command) {
         if (!united) {
-            directory.all().stream().filter(e -> e.stage() == AuctionStage.RUNNING).forEach(e -> directory.put(e.servedBy(view.get().nodes(), List.of())));
+            directory.all().stream()
+                    .filter(e -> e.stage() == AuctionStage.RUNNING)
+                    .forEach(e -> directory.put(e.servedBy(view.get().nodes(), List.of())));
         }
         united = true;
         sharesNodes = true;
@@ -98,7 +115,10 @@ public final class Duties {
 
     void assignAllMembers() {
         if (united) {
-            directory.all().stream().filter(DirectoryEntry::isBusy).forEach(e -> directory.put(e.servedBy(view.get().nodes(), e.group().acceptors())));
+            directory.all().stream()
+                    .filter(DirectoryEntry::isBusy)
+                    .forEach(e -> directory.put(
+                            e.servedBy(view.get().nodes(), e.group().acceptors())));
         }
     }
 

@@ -22,17 +22,35 @@ public sealed interface EventCommand extends RingCommand {
     RingOutcome applyTo(EventState event);
 
     /** Appends an entry to the ledger, once for each request. */
-    record Enter(String requestId, Uid by, String byName, long atMs, String reason, Change change) implements EventCommand, ClientCommand {
+    record Enter(String requestId, Uid by, String byName, long atMs, String reason, Change change)
+            implements EventCommand, ClientCommand {
         /** Reads the fields that a client's request and the log entry share. */
         public static Enter read(JsonFields in, String requestId, Uid by, long atMs) throws MalformedException {
-            return new Enter(requestId, by, in.text("byName", EntryJson.TEXT_CHARS_MAX), atMs,
-                    in.textOr("reason", EntryJson.TEXT_CHARS_MAX, ""), EntryJson.change(in.object("change", "the change")));
+            return new Enter(
+                    requestId,
+                    by,
+                    in.text("byName", EntryJson.TEXT_CHARS_MAX),
+                    atMs,
+                    in.textOr("reason", EntryJson.TEXT_CHARS_MAX, ""),
+                    EntryJson.change(in.object("change", "the change")));
         }
 
         @Override
         public void addTo(JsonObject json) {
-            Json.add(json, "requestId", requestId, "by", by.toString(), "byName", byName, "atMs", atMs, "reason", reason,
-                "change", EntryJson.toJson(change));
+            Json.add(
+                    json,
+                    "requestId",
+                    requestId,
+                    "by",
+                    by.toString(),
+                    "byName",
+                    byName,
+                    "atMs",
+                    atMs,
+                    "reason",
+                    reason,
+                    "change",
+                    EntryJson.toJson(change));
         }
 
         @Override
@@ -51,15 +69,29 @@ public sealed interface EventCommand extends RingCommand {
      *
      * @param clerk the client that is admitted, or the organiser who closes or opens the desk
      */
-    record Desk(String requestId, String saleId, CheckoutDesk.Action action, Uid clerk) implements EventCommand, ClientCommand {
+    record Desk(String requestId, String saleId, CheckoutDesk.Action action, Uid clerk)
+            implements EventCommand, ClientCommand {
         /** Reads the fields that a client's request and the log entry share. */
         public static Desk read(JsonFields in, String requestId) throws MalformedException {
-            return new Desk(requestId, in.text("auctionId", AuctionTerms.AUCTION_ID_CHARS_MAX), in.word("action", CheckoutDesk.Action.class), in.uid("clerk"));
+            return new Desk(
+                    requestId,
+                    in.text("auctionId", AuctionTerms.AUCTION_ID_CHARS_MAX),
+                    in.word("action", CheckoutDesk.Action.class),
+                    in.uid("clerk"));
         }
 
         @Override
         public void addTo(JsonObject json) {
-            Json.add(json, "requestId", requestId, "auctionId", saleId, "action", action.word(), "clerk", clerk.toString());
+            Json.add(
+                    json,
+                    "requestId",
+                    requestId,
+                    "auctionId",
+                    saleId,
+                    "action",
+                    action.word(),
+                    "clerk",
+                    clerk.toString());
         }
 
         @Override
@@ -68,12 +100,16 @@ public sealed interface EventCommand extends RingCommand {
         }
     }
 
-    /** Keeps paddles for the room, except those that are already allotted. Each is given by the ID that stands for it. */
+    /**
+     * Keeps paddles for the room, except those that are already allotted. Each is given by the ID that stands for it.
+     */
     record Reserve(String requestId, List<Uid> paddles) implements EventCommand, ClientCommand {
         /** Reads the field that a client's request and the log entry share. */
         public static Reserve read(JsonFields in, String requestId) throws MalformedException {
             List<Uid> paddles = List.copyOf(in.uids("paddles", SaleWord.PADDLE_MAX));
-            if (paddles.stream().map(Bidder::roomPaddle).anyMatch(paddle -> paddle < 1 || paddle > SaleWord.PADDLE_MAX)) {
+            if (paddles.stream()
+                    .map(Bidder::roomPaddle)
+                    .anyMatch(paddle -> paddle < 1 || paddle > SaleWord.PADDLE_MAX)) {
                 throw new MalformedException("a paddle is a number from 1 to " + SaleWord.PADDLE_MAX);
             }
             return new Reserve(requestId, paddles);
@@ -162,9 +198,13 @@ public sealed interface EventCommand extends RingCommand {
             case "enter" -> Enter.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX), in.uid("by"), in.number("atMs"));
             case "desk" -> Desk.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX));
             case "reserve" -> Reserve.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX));
-            case "paddle" -> new Paddle(in.text("requestId", REQUEST_ID_CHARS_MAX), in.uid("bidder"), KeptPaddles.of(in));
-            case "web" -> new Web(in.text("requestId", REQUEST_ID_CHARS_MAX), WebChange.fromJson(in.object("change", "the change")),
-                    KeptPaddles.of(in));
+            case "paddle" ->
+                new Paddle(in.text("requestId", REQUEST_ID_CHARS_MAX), in.uid("bidder"), KeptPaddles.of(in));
+            case "web" ->
+                new Web(
+                        in.text("requestId", REQUEST_ID_CHARS_MAX),
+                        WebChange.fromJson(in.object("change", "the change")),
+                        KeptPaddles.of(in));
             case "retire" -> new Retire(in.uids("nodes", RingView.MEMBERS_MAX));
             default -> null;
         };

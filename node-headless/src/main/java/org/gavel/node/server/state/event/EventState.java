@@ -20,7 +20,9 @@ import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
-/** The part of the ring's state that outlasts single sales: the ledger, clerks, paddles, guests, pictures and profile. */
+/**
+ * The part of the ring's state that outlasts single sales: the ledger, clerks, paddles, guests, pictures and profile.
+ */
 public final class EventState {
     private final DirectoryState directory;
     private final Supplier<RingView> view;
@@ -61,7 +63,9 @@ public final class EventState {
 
     /** Returns the members that the event's profile means to vote, in ring order. */
     public List<NodeRef> voters() {
-        return view.get().nodes().stream().filter(n -> web.event().isVoter(n.uid())).toList();
+        return view.get().nodes().stream()
+                .filter(n -> web.event().isVoter(n.uid()))
+                .toList();
     }
 
     /** Returns the guest who may bid from a phone with this paddle. */

@@ -87,10 +87,7 @@ public final class ExternalItems {
             return held;
         }
         if (status == ItemStatus.SOLD) {
-            return new Obligation(
-                    Obligation.Kind.RECORD,
-                    claim,
-                    sale(claim, resultOfAuction.apply(claim.auctionId())));
+            return new Obligation(Obligation.Kind.RECORD, claim, sale(claim, resultOfAuction.apply(claim.auctionId())));
         }
         stock.remove(claim.itemId());
         return new Obligation(Obligation.Kind.RELEASE, claim, null);

@@ -20,7 +20,8 @@ public sealed interface ItemCommand extends RingCommand {
     /**
      * Loads a new ring's items. Only the first such command takes effect.
      *
-     * @param isEmpty true if the catalogue starts without items; an empty list in logs of formats 1 to 5 leaves it unset
+     * @param isEmpty true if the catalogue starts without items; an empty list in logs of formats 1 to 5 leaves it
+     *     unset
      */
     record Catalogue(List<Item> items, boolean isEmpty) implements ItemCommand {
         /** Sets the catalogue to exactly these items. */
@@ -89,9 +90,13 @@ public sealed interface ItemCommand extends RingCommand {
     /** Reads the command that has this type in the log, or returns null if it is none of these. */
     static ItemCommand read(String type, JsonFields in) throws MalformedException {
         return switch (type) {
-            case "catalogue" -> new Catalogue(in.list("items", ItemCatalogue.ITEMS_MAX, Item::fromJson), in.flagOr("empty", false));
-            case "stock" -> new Stock(in.text("requestId", REQUEST_ID_CHARS_MAX), in.text("owner", TEXT_CHARS_MAX),
-                    ItemChange.fromJson(in.object("change", "the change")));
+            case "catalogue" ->
+                new Catalogue(in.list("items", ItemCatalogue.ITEMS_MAX, Item::fromJson), in.flagOr("empty", false));
+            case "stock" ->
+                new Stock(
+                        in.text("requestId", REQUEST_ID_CHARS_MAX),
+                        in.text("owner", TEXT_CHARS_MAX),
+                        ItemChange.fromJson(in.object("change", "the change")));
             case "connect" -> new Connect();
             case "discharge" -> new Discharge(auctionId(in), in.flagOr("conflict", false));
             default -> null;

@@ -65,7 +65,8 @@ public final class ItemState {
 
     RingOutcome fill(ItemCommand.Catalogue command) {
         if (hasCatalogue()) {
-            return RingOutcome.rejected(command.type(), "the catalogue has already been loaded; only the first one is used");
+            return RingOutcome.rejected(
+                    command.type(), "the catalogue has already been loaded; only the first one is used");
         }
         try {
             stock.fill(command);

@@ -143,8 +143,8 @@ final class Liveness {
             bidders.forEach((auctionId, bidder) -> bidder.step(running.containsKey(auctionId)));
             payer.step(coreNodes().stream() // Only the clerks of a sale may use a desk that is closed.
                     .map(SimulatedNode::inside)
-                    .noneMatch(node ->
-                            node.isMember() && node.ringState().event().checkoutDesk().isClosed()));
+                    .noneMatch(node -> node.isMember()
+                            && node.ringState().event().checkoutDesk().isClosed()));
             seller.step(
                     coreNodes().stream().filter(node -> node.inside().hasRoom()).count() >= START_NODES);
             world.run(STEP_MS);

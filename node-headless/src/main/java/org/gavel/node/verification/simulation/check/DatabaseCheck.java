@@ -122,7 +122,8 @@ public final class DatabaseCheck {
                     InvariantNames.RESULT_WRITTEN, "the ring sold " + expected + ", but the database has " + written));
         }
         for (ItemClaim claim : tables.claims()) {
-            boolean needed = state.items().item(claim.itemId())
+            boolean needed = state.items()
+                    .item(claim.itemId())
                     .filter(item -> item.status() == ItemStatus.CLAIMED)
                     .filter(item -> item.auctionId().equals(claim.auctionId()))
                     .isPresent();

@@ -50,7 +50,11 @@ public final class ResultsCheck implements OperationObserver {
                 Outcome outcome = one.outcome();
                 DirectoryEntry entry = node.inside().ringState() == null
                         ? null
-                        : node.inside().ringState().directory().auction(auctionId).orElse(null);
+                        : node.inside()
+                                .ringState()
+                                .directory()
+                                .auction(auctionId)
+                                .orElse(null);
                 if (entry == null || !isSame(entry.result(), outcome)) {
                     throw new Violation(
                             InvariantNames.RESULTS_KEPT,

@@ -75,7 +75,8 @@ public final class SpreadCheck {
                 && (node.inside().ringState().duties().sharesNodes()
                         || node.inside()
                                 .ringState()
-                                .duties().auctionOf(node.uid())
+                                .duties()
+                                .auctionOf(node.uid())
                                 .filter(auction -> auction.stage().isOver())
                                 .isEmpty());
     }

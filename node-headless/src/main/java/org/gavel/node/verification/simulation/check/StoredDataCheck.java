@@ -164,7 +164,8 @@ public final class StoredDataCheck {
     }
 
     private static boolean isFinished(RingState state, String auctionId) {
-        return state.directory().auction(auctionId)
+        return state.directory()
+                .auction(auctionId)
                 .filter(auction -> auction.stage() == AuctionStage.FINISHED)
                 .isPresent();
     }

@@ -129,7 +129,8 @@ final class Electorate {
         List<Function<NodeInspection, Optional<ReplicatedGroup>>> groups = new ArrayList<>();
         groups.add(node -> Optional.ofNullable(node.ringGroup()));
         manager.ringState()
-                .directory().auctionsRunning()
+                .directory()
+                .auctionsRunning()
                 .forEach(sale ->
                         groups.add(node -> node.auction(sale.auctionId()).map(AuctionGroup::group)));
         for (SimulatedComputer computer : List.copyOf(changing)) {
@@ -144,7 +145,8 @@ final class Electorate {
                     && !computer.isCloned()
                     && computer.isRemoved()
                             != manager.ringState()
-                                    .event().profile()
+                                    .event()
+                                    .profile()
                                     .isVoter(computer.node().uid())) {
                 changing.remove(computer);
                 computer.onSilent(); // Its ten seconds as a voter begin now.
@@ -165,7 +167,8 @@ final class Electorate {
             venue.computers(one -> one.mayReturn()
                             && !changing.contains(one)
                             && manager.ringState()
-                                    .event().profile()
+                                    .event()
+                                    .profile()
                                     .isVoter(one.node().uid()))
                     .forEach(this::onChange);
         }

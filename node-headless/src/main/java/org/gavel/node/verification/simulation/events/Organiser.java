@@ -241,7 +241,8 @@ final class Organiser {
             }
             NodeInspection inside = node.inside();
             boolean lacksEntries = inside.ringState() != null
-                    && inside.ringState().event().ledger().size() > plan.outcome().ledgerEntries()
+                    && inside.ringState().event().ledger().size()
+                            > plan.outcome().ledgerEntries()
                     && !inside.ringGroup().isQuorumReachable();
             boolean lacksBids = plan.outcome().sales().stream().anyMatch(sale -> inside.auction(sale.auctionId())
                     .filter(own -> own.machine().state().standing().bids() > sale.bids()

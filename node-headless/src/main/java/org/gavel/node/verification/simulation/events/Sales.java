@@ -97,7 +97,8 @@ final class Sales {
     private static boolean lacks(NodeInspection node, String sale) {
         return node.isManager()
                         && node.ringState()
-                                .directory().auction(sale)
+                                .directory()
+                                .auction(sale)
                                 .filter(entry -> !entry.stage().isOver())
                                 .isEmpty()
                 || node.auction(sale)

@@ -110,7 +110,8 @@ class EventUpgradeTest {
                 .auctionGroup()
                 .outdatedBy(manager.inside().auctionGroup().highestEpoch() + 1));
         world.run(20_000);
-        assertThat(manager.inside().ringState().event().profile().retiringNodes()).isNotEmpty();
+        assertThat(manager.inside().ringState().event().profile().retiringNodes())
+                .isNotEmpty();
         assertThat(ring.isReconfiguring()).isFalse();
 
         evening.remove(evening.desks.get(1 - lost), lost);

@@ -420,7 +420,8 @@ class EventVotersTest {
                 first.node()
                         .inside()
                         .ringState()
-                        .directory().auction(Evening.SALE)
+                        .directory()
+                        .auction(Evening.SALE)
                         .orElseThrow()
                         .assignment()
                         .group());
