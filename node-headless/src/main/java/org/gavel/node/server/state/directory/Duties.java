@@ -48,7 +48,7 @@ public final class Duties {
         return served.isEmpty() ? Optional.empty() : Optional.of(served.get(0));
     }
 
-    /** Does the same for a member of the view.get(). */
+    /** Does the same for a member of the view. */
     public Optional<DirectoryEntry> auctionOf(Uid uid) {
         return view.get().member(uid).map(Member::node).flatMap(this::auctionOf);
     }
