@@ -46,7 +46,7 @@ final class MessageDispatcher {
         router.on(Message.Hello.class, (from, hello) -> health.views().onHello(hello));
         router.on(Message.HelloReply.class, (from, reply) -> health.views().onHelloReply(reply));
         router.on(Message.Refused.class, (from, refused) -> {
-            if (refused.code().equals("version")) {
+            if (refused.code().equals(Message.Refused.OTHER_VERSION)) {
                 own.onOtherVersion(from.address());
             }
         });

@@ -20,7 +20,7 @@ import org.gavel.protocol.wire.MalformedException;
  */
 public record Continuation(
         List<Computer> givenUp, List<SurvivingReplica> sales, List<LostSale> lost, int ledgerEntries) {
-    /** The kind of the request. */
+    /** The wire name of the request. It remains for other programs, while Gavel itself uses {@code RequestKind}. */
     public static final String KIND = "continue";
 
     /** The nodes stop voting for at most this long, so the writer replies sooner. */

@@ -327,7 +327,7 @@ public final class Membership {
 
     /** Handles another node's refusal of this node's ID, name or version. */
     public void onRefused(NodeRef refuser, Message.Refused refused) {
-        boolean isTwin = phase != Phase.MEMBER && refused.code().equals("uid-taken");
+        boolean isTwin = phase != Phase.MEMBER && refused.code().equals(Message.Refused.UID_TAKEN);
         boolean isSuperseded = refused.code().equals(Message.Refused.SUPERSEDED) || isTwin && listener.boundTo() != 0;
         if (context.policy().recoversByItself() && isSuperseded) {
             // Its data may have been rolled back to an earlier incarnation. A new one is refused only if the other node
@@ -341,7 +341,7 @@ public final class Membership {
             control.onTwin(refused.sentence());
         } else if (refused.code().equals(Message.Refused.NAME_TAKEN) && phase != Phase.MEMBER) {
             control.onRefused(refused.sentence());
-        } else if (refused.code().equals("version")) {
+        } else if (refused.code().equals(Message.Refused.OTHER_VERSION)) {
             onOtherVersion(refused.sentence());
         }
     }

@@ -19,7 +19,6 @@ import org.gavel.protocol.client.Continuation;
 import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.SurvivingReplica;
-import org.gavel.protocol.client.requests.CensusCalls;
 import org.gavel.protocol.client.requests.ReplyJson;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
@@ -28,6 +27,7 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Continues an event without a majority (protocol.md section 8). The node that a client asks gathers the others' copies
@@ -58,10 +58,10 @@ public final class Continuations {
             return false;
         }
         try {
-            switch (request.kind()) {
-                case CensusCalls.KIND -> own.onCensus(client, request);
-                case Handover.KIND -> reply(client, request, ReplyCode.OK, handover.answer(request));
-                case Continuation.KIND -> begin(client, request);
+            switch (RequestKind.of(request)) {
+                case CENSUS -> own.onCensus(client, request);
+                case HANDOVER -> reply(client, request, ReplyCode.OK, handover.answer(request));
+                case CONTINUE -> begin(client, request);
                 default -> {
                     return false;
                 }

@@ -19,12 +19,10 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.RequestKind;
 
 /** Moves the copy of an event from each node to the one that continues it, piece by piece. */
 public final class Handover {
-    /** The kind of the request. */
-    public static final String KIND = "handover";
-
     private static final int PIECE_BYTES = 96 << 10;
 
     /** The first piece takes longest, because the node reads all its logs for it. */
@@ -83,13 +81,14 @@ public final class Handover {
 
     private CompletableFuture<byte[]> fetch(NodeRef node, Question first, ByteArrayOutputStream bytes) {
         Question next = new Question(first.transfer, bytes.size(), first.suspends, first.epoch);
-        return calls.ask(node, KIND, GSON.toJson(next), PIECE_WAIT_MS).thenCompose(body -> {
-            Piece piece = ReplyJson.read(body, Piece.class);
-            bytes.writeBytes(Base64.getDecoder().decode(piece.base64));
-            return bytes.size() < piece.totalBytes
-                    ? fetch(node, first, bytes)
-                    : CompletableFuture.completedFuture(bytes.toByteArray());
-        });
+        return calls.ask(node, RequestKind.HANDOVER, GSON.toJson(next), PIECE_WAIT_MS)
+                .thenCompose(body -> {
+                    Piece piece = ReplyJson.read(body, Piece.class);
+                    bytes.writeBytes(Base64.getDecoder().decode(piece.base64));
+                    return bytes.size() < piece.totalBytes
+                            ? fetch(node, first, bytes)
+                            : CompletableFuture.completedFuture(bytes.toByteArray());
+                });
     }
 
     /** Returns true if this node has stopped voting for a continuation that will supersede that epoch too. */

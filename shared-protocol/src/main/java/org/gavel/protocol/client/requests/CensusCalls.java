@@ -25,9 +25,6 @@ import org.gavel.protocol.wire.RequestKind;
 
 /** Asks every node of an event about its own copy. A broadcast finds those that no ring lists. */
 public final class CensusCalls {
-    /** The kind of the request. */
-    public static final String KIND = "census";
-
     /** A ring that has not given its status by then may have no member left. */
     private static final long STATUS_WAIT_MS = 3_000;
 

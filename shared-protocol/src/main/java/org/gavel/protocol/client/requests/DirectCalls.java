@@ -28,17 +28,12 @@ public final class DirectCalls {
 
     /** Returns the body of the reply. It fails with a {@link RefusedException} or a {@link NoAnswerException}. */
     public CompletableFuture<String> ask(NodeRef node, RequestKind kind, String argument, long waitMs) {
-        return ask(node, kind.wireName(), argument, waitMs);
-    }
-
-    /** Asks by the wire name of the request's kind. */
-    public CompletableFuture<String> ask(NodeRef node, String kind, String argument, long waitMs) {
         long id = host.random();
         CompletableFuture<String> answer = new CompletableFuture<>();
         awaited.put(id, answer);
         Host.Cancellable timeout = host.schedule(
                 waitMs, () -> answer.completeExceptionally(new NoAnswerException(node + " does not answer")));
-        links.send(node, Links.NODE_GROUP, new Message.Request(id, sender, kind, argument));
+        links.send(node, Links.NODE_GROUP, kind.request(id, sender, argument));
         return answer.whenComplete((body, failure) -> {
             timeout.cancel();
             awaited.remove(id);
