@@ -20,10 +20,10 @@ import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.Quote;
-import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.client.SurvivingReplica;
+import org.gavel.protocol.client.requests.UnknownId;
 import org.gavel.protocol.ledger.Ledger;
 
 /** Answers at once what a test put there, and notes what it was asked. */
@@ -53,7 +53,7 @@ public final class FakeAuctionHouse implements AuctionHouse {
         asked.add(question);
         Matcher auction = Pattern.compile("(?:bid|leave|join) (.*?)(?: \\d+ null)?").matcher(question);
         if (unknownAuctions && auction.matches() && !auction.group(1).equals("lamp-3")) {
-            return CompletableFuture.failedFuture(new RefusedException("there is no auction '" + auction.group(1) + "'"));
+            return CompletableFuture.failedFuture(UnknownId.AUCTION.refusal(auction.group(1)));
         }
         return failure == null ? CompletableFuture.completedFuture(answer) : CompletableFuture.failedFuture(failure);
     }

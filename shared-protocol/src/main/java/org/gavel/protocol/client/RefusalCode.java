@@ -7,5 +7,9 @@ public enum RefusalCode implements Worded {
     /** Too few nodes are idle to run another auction. */
     NO_IDLE_NODES,
     /** Only the message gives the reason. */
-    OTHER
+    OTHER,
+    /** The cluster knows no auction with this ID. */
+    NO_SUCH_AUCTION,
+    /** The catalogue has no item with this ID. */
+    NO_SUCH_ITEM
 }

@@ -31,6 +31,7 @@ import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.requests.UnknownId;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.explain.NodeNameIndex;
@@ -190,7 +191,7 @@ public final class ExplainCommand extends ClientCommand {
         known.add(RING);
         throw new RefusedException(
                 selected.isEmpty()
-                        ? "there is no auction '" + which + "'" + Spelling.suggestion(which, known)
+                        ? UnknownId.AUCTION.sentence(which) + Spelling.suggestion(which, known)
                         : "'" + which + "' could mean "
                                 + String.join(
                                         " or ",

@@ -8,8 +8,8 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.client.ClusterStatus;
-import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SurvivingReplica;
+import org.gavel.protocol.client.requests.UnknownId;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,7 +32,7 @@ public final class RecoverCommand extends ClientCommand {
     public int run(AuctionHouse house) {
         ClusterStatus status = await(house.status());
         if (status.auctions().stream().noneMatch(auction -> auction.auctionId().equals(auctionId))) {
-            throw new RefusedException("there is no auction '" + auctionId + "'; 'status' shows the auctions");
+            throw UnknownId.AUCTION.refusal(auctionId, "'status' shows the auctions");
         }
         if (status.inm() == null || status.inm().isEmpty()) {
             throw new CliException(

@@ -12,6 +12,7 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.ItemQuery;
+import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.text.Names;
 import picocli.CommandLine.Model.CommandSpec;
@@ -50,8 +51,7 @@ final class IdResolver {
      * @throws RefusedException with suggestions, if the intended ID is not certain
      */
     void correct(AuctionHouse house, RefusedException refusal) {
-        if (!refusal.getMessage().startsWith("there is no auction '")
-                && !refusal.getMessage().startsWith("there is no item '")) {
+        if (refusal.code() != RefusalCode.NO_SUCH_AUCTION && refusal.code() != RefusalCode.NO_SUCH_ITEM) {
             throw refusal;
         }
         AuctionList list = ClientCommand.await(house.list());

@@ -26,6 +26,7 @@ import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.LateBid;
 import org.gavel.protocol.auction.RemovalPreview;
 import org.gavel.protocol.client.requests.HistoryCalls;
+import org.gavel.protocol.client.requests.UnknownId;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
@@ -99,8 +100,7 @@ final class HistoryRequests {
                 .state()
                 .directory()
                 .auction(auctionId)
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "there is no auction '" + auctionId + "'; 'list' shows the auctions"));
+                .orElseThrow(() -> UnknownId.AUCTION.refusal(auctionId, "'list' shows the auctions"));
     }
 
     /** The client repeats its request until the ring has the result, and then the attempt. */

@@ -16,6 +16,7 @@ import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.ItemCalls;
 import org.gavel.protocol.client.ItemEdit;
 import org.gavel.protocol.client.NewItem;
+import org.gavel.protocol.client.requests.UnknownId;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.JsonFields;
@@ -51,7 +52,9 @@ final class ItemRequests {
                     reply(client, request, ReplyCode.OK, result == null ? "{}" : GSON.toJson(result));
                 } else {
                     CatalogueException cause = CatalogueException.of(failure);
-                    ReplyCode code = cause.isRefusal() ? ReplyCode.REFUSED : ReplyCode.UNDECIDED;
+                    ReplyCode code = cause.isRefusal()
+                            ? ReplyCode.of(UnknownId.codeOfStored(cause.getMessage()))
+                            : ReplyCode.UNDECIDED;
                     reply(client, request, code, cause.getMessage());
                 }
             });
@@ -87,7 +90,7 @@ final class ItemRequests {
     private static String itemId(JsonFields in) throws MalformedException {
         String itemId = in.text("itemId", Integer.MAX_VALUE);
         if (!Item.isId(itemId)) {
-            throw new MalformedException("there is no item '" + Item.shown(itemId) + "'; 'list' shows the items' IDs");
+            throw UnknownId.ITEM.refusal(Item.shown(itemId), "'list' shows the items' IDs");
         }
         return itemId;
     }

@@ -10,6 +10,7 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.node.server.manager.RequestArguments;
 import org.gavel.node.server.manager.StaffQueries;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.requests.ReplicaState;
 import org.gavel.protocol.client.requests.SurvivorReport;
 import org.gavel.protocol.identity.NodeRef;
@@ -105,6 +106,8 @@ public final class RequestHandler {
             handle(kind, client, request);
         } catch (IllegalArgumentException e) {
             reply(client, request, ReplyCode.REFUSED, e.getMessage());
+        } catch (RefusedException e) {
+            reply(client, request, ReplyCode.of(e.code()), e.getMessage());
         }
     }
 
@@ -116,7 +119,10 @@ public final class RequestHandler {
         return health.answersForRing() || hasQuorum();
     }
 
-    /** The table from request kind to handler. A handler refuses by throwing {@link IllegalArgumentException}. */
+    /**
+     * The table from request kind to handler. A handler refuses by throwing {@link IllegalArgumentException}, or
+     * {@link RefusedException} if the refusal has a code.
+     */
     private void handle(RequestKind kind, NodeRef client, Message.Request request) {
         switch (kind) {
             case LIST -> lists.onList(client, request);

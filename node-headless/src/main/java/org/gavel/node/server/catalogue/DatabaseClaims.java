@@ -15,6 +15,7 @@ import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.server.state.items.Obligation;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.client.requests.UnknownId;
 
 /**
  * Takes an item from the database for an auction: finds its row before the ring's claim, and claims it in the database
@@ -76,7 +77,7 @@ public final class DatabaseClaims {
     private static String refusal(String itemId, ItemStore.Row row) {
         String item = "item '" + itemId + "'";
         if (row == null) {
-            return "there is no " + item + ", or its row is invalid; 'list' shows what can be auctioned, and "
+            return UnknownId.ITEM.sentence(itemId) + ", or its row is invalid; 'list' shows what can be auctioned, and "
                     + "'gavel-node catalogue check' lists the invalid rows";
         }
         if (row.soldIn() != null) {

@@ -12,6 +12,7 @@ import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.ImportResult;
 import org.gavel.protocol.client.ItemEdit;
 import org.gavel.protocol.client.NewItem;
+import org.gavel.protocol.client.requests.UnknownId;
 
 /**
  * One user's change of an external catalogue, within one transaction and outside the node's thread. Each method returns
@@ -118,7 +119,7 @@ final class StoreChanges {
         String item = "item '" + itemId + "'";
         return switch (status) {
             case DONE -> ACCEPTED + itemId;
-            case MISSING -> REFUSED + "there is no " + item + "; 'list' shows what can be auctioned";
+            case MISSING -> REFUSED + UnknownId.ITEM.sentence(itemId) + "; 'list' shows what can be auctioned";
             case EXISTS -> REFUSED + "an " + item + " already exists; choose another ID";
             case CLAIMED, RELEASED -> REFUSED + item + " is in an auction and cannot be changed until that ends";
             case SOLD -> REFUSED + item + " was sold and cannot be changed";

@@ -7,6 +7,8 @@ import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.requests.UnknownId;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -47,13 +49,12 @@ public final class RecoveryService {
      * Handles an operator's request. The client repeats it until the node has reported as the auctioneer.
      *
      * @param epoch the epoch of the operator's preview, which tells a repeated request from a second recovery
-     * @throws IllegalArgumentException with the reason, if the request is refused
+     * @throws RefusedException if the auction is unknown
+     * @throws IllegalArgumentException with the reason, if the request is refused otherwise
      */
     public void onRecover(NodeRef client, long requestId, String auctionId, PeerId node, long epoch) {
-        DirectoryEntry auction = ring.state()
-                .directory()
-                .auction(auctionId)
-                .orElseThrow(() -> new IllegalArgumentException("there is no auction '" + auctionId + "'"));
+        DirectoryEntry auction =
+                ring.state().directory().auction(auctionId).orElseThrow(() -> UnknownId.AUCTION.refusal(auctionId));
         if (!EpochGeneration.isPlausible(epoch, auction.group().epoch())) {
             throw new IllegalArgumentException("epoch " + epoch + " is too high to result from elections");
         }

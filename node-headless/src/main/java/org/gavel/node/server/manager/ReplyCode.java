@@ -11,6 +11,10 @@ public enum ReplyCode {
     REFUSED("refused"),
     /** The same, because too few nodes are idle. */
     NO_IDLE_NODES(RefusalCode.NO_IDLE_NODES.word()),
+    /** The same, because the auction is unknown. */
+    NO_SUCH_AUCTION(RefusalCode.NO_SUCH_AUCTION.word()),
+    /** The same, because the item is unknown. */
+    NO_SUCH_ITEM(RefusalCode.NO_SUCH_ITEM.word()),
     /** This node cannot answer as the manager at the moment, so the client should ask again. */
     NOT_MANAGER("not-inm"),
     /** The ring has no quorum and answers only queries. */
@@ -28,9 +32,12 @@ public enum ReplyCode {
         this.wireName = wireName;
     }
 
-    static ReplyCode of(RefusalCode refusal) {
+    /** Returns the code of the reply that carries this refusal. */
+    public static ReplyCode of(RefusalCode refusal) {
         return switch (refusal) {
             case NO_IDLE_NODES -> NO_IDLE_NODES;
+            case NO_SUCH_AUCTION -> NO_SUCH_AUCTION;
+            case NO_SUCH_ITEM -> NO_SUCH_ITEM;
             case OTHER -> REFUSED;
         };
     }

@@ -384,7 +384,7 @@ public final class ServerCalls {
             foundation = 0;
             onTurnedAway(call);
         } else {
-            onRefused(call, from, RefusalCode.OTHER, reason);
+            onRefused(call, from, UnknownId.codeOfStored(reason), reason); // The reply's own code only says that the ring is young.
         }
     }
 

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.function.LongConsumer;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.NoAnswerException;
-import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.requests.Lookup;
 import org.gavel.protocol.client.requests.ServerCalls;
+import org.gavel.protocol.client.requests.UnknownId;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -255,7 +255,7 @@ public final class Attachment {
     void onUnknown() {
         if (owner.nextIndex() == 0) {
             if (++unknowns >= NEVER_KNOWN_MAX) {
-                owner.onFailed(new RefusedException("there is no auction '" + auctionId + "'; 'list' shows the running auctions"));
+                owner.onFailed(UnknownId.AUCTION.refusal(auctionId, "'list' shows the running auctions"));
             }
         } else if (state != State.LOOKING) {
             becomeLooking(active + " does not know " + auctionId, false);

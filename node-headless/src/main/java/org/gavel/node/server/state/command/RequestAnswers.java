@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.protocol.client.RefusalCode;
+import org.gavel.protocol.client.requests.UnknownId;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -80,8 +81,12 @@ public final class RequestAnswers {
         return answers.containsKey(requestId) ? answers.get(requestId).result() : "";
     }
 
+    /** Returns the code of a refusal. An unknown ID is stored without its code, as every release has stored it. */
     public RefusalCode refusalCodeOf(String requestId) {
-        return Worded.findOr(RefusalCode.class, resultOf(requestId), RefusalCode.OTHER);
+        Answer answer = answers.get(requestId);
+        return answer == null
+                ? RefusalCode.OTHER
+                : Worded.findOr(RefusalCode.class, answer.result(), UnknownId.codeOfStored(answer.reason()));
     }
 
     public JsonArray toJson() {

@@ -8,6 +8,7 @@ import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.SaleRecord;
+import org.gavel.protocol.client.requests.UnknownId;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
@@ -168,6 +169,6 @@ final class AuctionLifecycle {
     }
 
     private static String unknown(String auctionId) {
-        return "there is no auction '" + auctionId + "'";
+        return UnknownId.AUCTION.sentence(auctionId);
     }
 }
