@@ -201,9 +201,7 @@ public final class ServerNode {
     private final class Application implements RingApplication<RingState> {
         @Override
         public ManagerDuties dutiesIn(RingGroup<RingState> ring) {
-            AuctionManager auctionManager = new AuctionManager(context, ring, items, database);
-            current.onEntered(auctionManager);
-            return auctionManager;
+            return new AuctionManager(context, ring, items, database);
         }
 
         @Override

@@ -16,15 +16,9 @@ import org.gavel.protocol.ring.RingView;
  */
 public final class CurrentRing {
     private final RingParticipant<RingState> participant;
-    private AuctionManager auctionManager;
 
     public CurrentRing(RingParticipant<RingState> participant) {
         this.participant = participant;
-    }
-
-    /** Takes the manager's duties for a ring that this node enters. */
-    public void onEntered(AuctionManager duties) {
-        auctionManager = duties;
     }
 
     public Membership membership() {
@@ -43,7 +37,7 @@ public final class CurrentRing {
 
     /** Returns the manager's auction duties, or null while this node has no ring. */
     public AuctionManager auctionManager() {
-        return ring() == null ? null : auctionManager;
+        return ring() == null ? null : (AuctionManager) participant.duties();
     }
 
     /** Returns the installed view, or null if there is none. */
@@ -61,7 +55,7 @@ public final class CurrentRing {
         return participant.isManager();
     }
 
-    /** Returns true if the peer is a member of the ring or of the auction that this node serves. */
+    /** Returns true if the peer is a member of the ring or of an auction that this node serves. */
     public boolean isKnownServer(PeerId peer) {
         return participant.isKnownServer(peer);
     }

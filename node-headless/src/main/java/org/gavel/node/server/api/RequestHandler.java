@@ -120,8 +120,8 @@ public final class RequestHandler {
     }
 
     /**
-     * The table from request kind to handler. A handler refuses by throwing {@link IllegalArgumentException}, or
-     * {@link RefusedException} if the refusal has a code.
+     * Answers a query or a {@code forget}, and leaves other changes to the manager. A handler refuses by throwing
+     * {@link IllegalArgumentException}, or {@link RefusedException} if the refusal has a code.
      */
     private void handle(RequestKind kind, NodeRef client, Message.Request request) {
         switch (kind) {

@@ -84,18 +84,20 @@ public final class AuctionSettlement {
             return;
         }
         String name = Answers.name(requestId);
-        String goesOn = whoSells(itemId);
+        String refusal = releaseRefusal(itemId);
         answers.decide(
                 client,
                 requestId,
-                goesOn == null ? new DirectoryCommand.Release(itemId, name) : new ClusterCommand.Refuse(name, goesOn));
+                refusal == null
+                        ? new DirectoryCommand.Release(itemId, name)
+                        : new ClusterCommand.Refuse(name, refusal));
     }
 
     /**
      * Returns why the item cannot be released, or null. Accepted bids would be void, although their bidders might still
      * win.
      */
-    private String whoSells(String itemId) {
+    private String releaseRefusal(String itemId) {
         String auctionId =
                 ring.state().items().item(itemId).map(CatalogueItem::auctionId).orElse("");
         Message.ActiveReport report = reports.newest(auctionId);

@@ -21,7 +21,7 @@ public final class AuctioneerReports {
     private final Map<String, Message.ActiveReport> reports = new LinkedHashMap<>();
 
     /** When each auction was last known to sell, or else when this manager began. */
-    private final Map<String, Long> soldAtMs = new LinkedHashMap<>();
+    private final Map<String, Long> sellingAtMs = new LinkedHashMap<>();
 
     /** When each auction's auctioneer last reported, or else when this manager began. */
     private final Map<String, Long> heardAtMs = new LinkedHashMap<>();
@@ -34,19 +34,19 @@ public final class AuctioneerReports {
     void start() {
         ring.state().directory().auctionsRunning().stream()
                 .filter(a -> a.stage() != AuctionStage.ASSIGNED)
-                .forEach(a -> soldAtMs.put(a.auctionId(), context.host().nowMs()));
-        heardAtMs.putAll(soldAtMs);
+                .forEach(a -> sellingAtMs.put(a.auctionId(), context.host().nowMs()));
+        heardAtMs.putAll(sellingAtMs);
     }
 
     void stop() {
         reports.clear();
-        soldAtMs.clear();
+        sellingAtMs.clear();
         heardAtMs.clear();
     }
 
     void beat() {
         reports.values().forEach(this::noteWhoSells);
-        List.of(reports, soldAtMs, heardAtMs).forEach(table -> table.keySet().removeIf(this::isForgotten));
+        List.of(reports, sellingAtMs, heardAtMs).forEach(table -> table.keySet().removeIf(this::isForgotten));
     }
 
     /** Returns true if no node serves the auction any more. */
@@ -67,9 +67,9 @@ public final class AuctioneerReports {
 
     private void noteWhoSells(Message.ActiveReport report) {
         if (sells(report)) {
-            soldAtMs.put(report.auctionId(), context.host().nowMs());
+            sellingAtMs.put(report.auctionId(), context.host().nowMs());
         } else if (report.state().equals("paused")) {
-            soldAtMs.remove(report.auctionId());
+            sellingAtMs.remove(report.auctionId());
         }
     }
 
@@ -122,7 +122,7 @@ public final class AuctioneerReports {
 
     /** Returns true if the auction sold a moment ago or this manager is new, and one of its nodes may be leading it. */
     boolean mayBeLed(DirectoryEntry auction) {
-        return isRecent(soldAtMs.get(auction.auctionId()))
+        return isRecent(sellingAtMs.get(auction.auctionId()))
                 && !auction.group().everNamed().stream().allMatch(ring::isKnownEnded);
     }
 

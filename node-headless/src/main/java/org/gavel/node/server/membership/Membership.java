@@ -259,7 +259,7 @@ public final class Membership {
     private void onRingFound(NodeRef member, ViewId view, NodeRef itsManager) {
         isOwnRingSilent = false;
         if (context.isSelf(itsManager)) {
-            correct(member, view.foundation());
+            correctMisledMember(member, view.foundation());
             return;
         }
         if (phase == Phase.JOINING) {
@@ -283,7 +283,7 @@ public final class Membership {
     }
 
     /** A member that takes this node for its manager would wait for ever, and would send all searching nodes here. */
-    private void correct(NodeRef member, long itsFoundation) {
+    private void correctMisledMember(NodeRef member, long itsFoundation) {
         if (phase == Phase.JOINING && itsFoundation == foundation) {
             sendJoinRequest(member);
         } else {

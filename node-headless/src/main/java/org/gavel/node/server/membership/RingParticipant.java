@@ -114,7 +114,8 @@ public final class RingParticipant<S extends RingMachine> {
         return session == null ? null : session.manager();
     }
 
-    ManagerDuties duties() {
+    /** Returns what the application has created for the current ring. */
+    public ManagerDuties duties() {
         return session.duties();
     }
 

@@ -73,7 +73,7 @@ public sealed interface ClusterCommand extends RingCommand {
         }
     }
 
-    /** Is the ring's {@link Dissolution}, after which the state accepts no users' data. */
+    /** Records the ring's {@link Dissolution}, after which the state accepts no users' data. */
     record Dissolve(String reason) implements ClusterCommand {
         @Override
         public void addTo(JsonObject json) {

@@ -75,10 +75,7 @@ public final class DirectoryState {
         return auctionsStarted;
     }
 
-    /**
-     * Returns all auctions that are known: those with busy nodes in the order of their starts, the others of their
-     * ends.
-     */
+    /** Returns all auctions that are known. One moves to the end when its nodes are freed. */
     public List<DirectoryEntry> auctions() {
         return directory.all();
     }
@@ -162,10 +159,7 @@ public final class DirectoryState {
         return RingOutcome.accepted(command.type(), entry);
     }
 
-    /**
-     * The nodes that an operator has removed may count on from the same auction, so each generation has its own
-     * numbers.
-     */
+    /** Each generation has its own numbers, because nodes that an operator has removed may still start auctions. */
     private long groupNumber() {
         return view.get().id().foundation()
                 + (EpochGeneration.of(view.get().id().epoch()) << GENERATION_SHIFT)
