@@ -2,6 +2,7 @@
 
     python3 auction.py mine.jsonl         the server takes one bid at a time
     python3 auction.py mine.jsonl race    it takes four: two bidders see the same price, and both are told 'accepted'
+    python3 auction.py mine.jsonl lossy   it loses some answers: a bidder repeats an accepted bid, and is told 'rejected'
 """
 import json
 import random
@@ -12,6 +13,7 @@ import threading
 import time
 
 race = "race" in sys.argv[2:]
+lossy = "lossy" in sys.argv[2:]
 history = open(sys.argv[1], "w", encoding="utf-8")
 one_line = threading.Lock()
 
@@ -41,20 +43,30 @@ class Connection(socketserver.StreamRequestHandler):
         for line in self.rfile:
             who, amount = line.decode().split()
             accepted, price = self.server.bid(who, int(amount))
+            if lossy and random.random() < 0.5:
+                return  # The connection closes without an answer.
             self.wfile.write(f"{'accepted' if accepted else 'rejected'} {price}\n".encode())
+
+
+def ask(address, request):
+    """Repeats the request until it is answered."""
+    while True:
+        with socket.create_connection(address) as connection, connection.makefile("rw") as server:
+            server.write(request + "\n")
+            server.flush()
+            answer = server.readline()
+        if answer:
+            return answer
 
 
 def bidder(name, address):
     seen = 0
-    with socket.create_connection(address) as connection, connection.makefile("rw") as server:
-        for _ in range(6):
-            amount = seen + random.randint(1, 3)
-            write(client=name, type="invoke", op="bid", amount=amount)
-            server.write(f"{name} {amount}\n")
-            server.flush()
-            result, price = server.readline().split()
-            seen = int(price)
-            write(client=name, type="ok", result=result, price=seen)
+    for _ in range(6):
+        amount = seen + random.randint(1, 3)
+        write(client=name, type="invoke", op="bid", amount=amount)
+        result, price = ask(address, f"{name} {amount}").split()
+        seen = int(price)
+        write(client=name, type="ok", result=result, price=seen)
 
 
 write(type="terms", increment=1)
