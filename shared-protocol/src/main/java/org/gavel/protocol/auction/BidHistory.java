@@ -18,12 +18,23 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * The history of one auction, as part of its replicated state and later of the ring's (protocol.md section 12).
+ * The history of one auction, as part of its replicated state and later of the ring's (rules.md).
  *
  * <p>A bidder's new name applies to all of that bidder's lines. A line's author keeps the name in the command.
  *
  * <p>The {@code go-on} that upgrades a running sale carries the auctioneer's history, because the replicas' old logs
  * may begin at different entries.
+ *
+ * <p>A node's snapshot and a backup contain the history, but a client's snapshot does not. The ring stores it in the
+ * same entry as the result ({@code HistoryArchive}), without the amounts of maxima. A web node or the command
+ * {@code bid} reports a bid that came after the end to the ring.
+ *
+ * <p>The auctioneer, or after the end the manager, sends the newest page of a range. A client follows by asking for
+ * what came later, and starts again if the page's revision shows that earlier lines have changed. Without an
+ * auctioneer, the most advanced replica answers, and the page says that it is provisional.
+ *
+ * <p>The node that answers adds the ledger's corrections and voids as lines ({@code CorrectionLines}), unless it is
+ * outside the ring. Only the staff get their authors and reasons.
  */
 public final class BidHistory {
 

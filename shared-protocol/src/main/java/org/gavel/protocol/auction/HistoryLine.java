@@ -6,7 +6,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Worded;
 
 /**
- * One line of an auction's history (protocol.md section 12).
+ * One line of an auction's history (rules.md).
  *
  * @param seq the index of the log entry, which may have several lines; 0 if older data does not have it
  * @param atMs the auctioneer's clock in ms since 1970, unless older data does not have it

@@ -11,10 +11,17 @@ import org.gavel.protocol.auction.HistoryLine.Source;
 import org.gavel.protocol.identity.Uid;
 
 /**
- * Works out a lot as it would be without the commands that were taken back (protocol.md section 12). It applies each
- * remaining command of the history under the prices, bills and blocks of its own time, and corrects the lines to match.
+ * Works out a lot as it would be without the commands that were taken back (rules.md). It applies each remaining
+ * command of the history under the prices, bills and blocks of its own time, and corrects the lines to match.
  *
  * <p>A command that the rules would now refuse is struck, but it is not taken back, so the next replay tries it again.
+ *
+ * <p>A full history drops the commands of those who have sent the most, so a replay is exact once they are removed.
+ * Until then it may miscount the bids, and an undo is refused if it would reach the gap.
+ *
+ * <p>Clients have no history, so the outcome brings them the new prices ({@code Recomputed}).
+ *
+ * <p>A lot with bids from before log format 19 keeps the earlier rules ({@code OlderCorrection}).
  */
 final class LotReplay {
     private final ReplayNotes notes;

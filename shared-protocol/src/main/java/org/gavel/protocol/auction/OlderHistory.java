@@ -10,7 +10,12 @@ import org.gavel.protocol.auction.HistoryLine.Person;
 import org.gavel.protocol.auction.HistoryLine.Source;
 import org.gavel.protocol.identity.Uid;
 
-/** Makes a history from data that has none, out of the few bids that a snapshot or a result still names. */
+/**
+ * Makes a history from data that has none, out of the few bids that a snapshot or a result still names.
+ *
+ * <p>Older data has only the bids that its snapshot or result names, and the entries after that. A page says how many
+ * bids it lacks. Those of a snapshot all count as plain bids.
+ */
 public final class OlderHistory {
 
     private final BidHistory history = new BidHistory();

@@ -6,8 +6,8 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Money;
 
 /**
- * Decides what a bid, a maximum or a buy-now does to the price of one lot or item (protocol.md section 12). Its
- * functions are pure. Only the high bidder has a maximum, because every other one has been outbid.
+ * Decides what a bid, a maximum or a buy-now does to the price of one lot or item (rules.md). Its functions are pure.
+ * Only the high bidder has a maximum, because every other one has been outbid.
  *
  * @param reserveCents the reserve, or 0
  * @param buyNowCents the buy-now price, or 0

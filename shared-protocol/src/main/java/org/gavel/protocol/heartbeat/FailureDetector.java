@@ -21,7 +21,14 @@ import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Finding;
 import org.gavel.protocol.wire.Message;
 
-/** Moves peers through the state diagram of protocol.md section 5, whose rules the comments cite. */
+/**
+ * Moves peers through the state diagram of protocol.md section 5, whose rules the comments cite.
+ *
+ * <p>Witnesses that are not responding are not asked, but still count towards the size of the majority. Unless the peer
+ * has crashed, the manager keeps asking them after its verdict, because an eviction needs their agreement. A round asks
+ * 16 witnesses, and one more for each that agrees. Nobody is asked if too few respond for a majority. A monitor that
+ * has been asked waits for the asker's notice, and polls only in its turn; the first few after the suspect go first.
+ */
 public final class FailureDetector {
     /** Only the first probes of a suspicion are traced, because a partition of a large ring causes thousands. */
     public static final int TRACED_PROBES_MAX = 8;

@@ -17,6 +17,12 @@ import org.gavel.protocol.link.WaitFactor;
  * {@code peer} is how late the peer's probe replies have recently been. Both count up to 1 s. The value {@code own}
  * halves every 10 s, and {@code peer} every two minutes. Among many witnesses, what {@code own} adds to the 500 ms is
  * multiplied by their {@link WaitFactor}.
+ *
+ * <p>In a lab, which is any cluster but a hosted event, a follower allows its auctioneer at most five times its own
+ * lateness. Punctual followers therefore replace an auctioneer that keeps stalling. There is no such limit for the
+ * manager, because the node with the highest ID would get that role back, so only its first long stall can depose it. A
+ * leader that answers within the patience is kept, however slow it is. It is sent fewer probes and lookups
+ * ({@code ForwardingBudget}, {@code LookupBudget}), so that they do not add to its load.
  */
 final class Patience {
     /** The next stall may be this much longer than those that were seen. */

@@ -20,6 +20,13 @@ import org.gavel.protocol.identity.Address;
  * Finds a way round a broken link (protocol.md section 2). A peer that does not answer this endpoint may still answer
  * others, for example behind a firewall that admits only known senders. Datagrams for it then travel through one relay,
  * until the direct path works again. A path is used only after a check has travelled along it in both directions.
+ *
+ * <p>A node's relays are the members of its view and its auction, and a client's are the nodes that lookup replies have
+ * named. A relay passes on only datagrams from or to a member, and vouches for the sender's identity key. A datagram
+ * takes at most one relay. Watchers take no detours, so they show what their own machine can reach.
+ *
+ * <p>After 400 ms without an answer, a {@code PathCheck} goes directly and through relays. Each round of checks goes
+ * through three machines, first those that were tried longest ago.
  */
 final class Detours {
     /** A peer is checked after this long without an answer, which is more than lost datagrams usually explain. */

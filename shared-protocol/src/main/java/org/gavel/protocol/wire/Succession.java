@@ -8,6 +8,18 @@ import org.gavel.protocol.identity.Uid;
  * How a leader took office, as it recorded that itself once it had the promises and the log (protocol.md section 6).
  * Every reader words this one record, and no decision reads it.
  *
+ * <p>Tokens collect the cause, each member's part and the messages that each has sent ({@code ElectionRecorder}). The
+ * winner adds one announcement for each member. That lap is still under way, and finishes even if a new view overtakes
+ * it. The tokens are a lower bound if a member was lost or had another view.
+ *
+ * <p>The predecessor is the leader of the adopted log's last entry, even if it never served.
+ *
+ * <p>The phases come from monotonic clocks: the silence since the winner's last message from a failed predecessor, LCR,
+ * and the promises with the log. The commit of the no-op entry follows, and is not included.
+ *
+ * <p>The record goes to the replicas ahead of that entry, and each reports it once the entry is committed
+ * ({@code Successions}).
+ *
  * @param former the leader of the adopted log's last entry; NOBODY if the log is empty, or the winner never knew it
  * @param formerEpoch the epoch of that entry, or 0
  * @param adoptedIndex where the adopted log ends, or {@link #UNKNOWN}

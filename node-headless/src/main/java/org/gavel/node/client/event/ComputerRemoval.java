@@ -24,6 +24,15 @@ import org.gavel.protocol.web.WebDirectory;
 /**
  * A plan to remove computers from an event permanently, for the user to confirm.
  *
+ * <p>A removal takes one of three forms.
+ *
+ * <p>A running computer is marked as leaving. Once its node is retired, it passes its photos on
+ * ({@code PhotoHandover}), reads its {@code Departure} and removes itself.
+ *
+ * <p>A computer that is off while the event works is taken off the list.
+ *
+ * <p>Computers that the event is waiting for are given up, by continuing without them.
+ *
  * @param computers the chosen computer; or, if the event has no quorum, all that do not answer, which may be none
  * @param continuation what the event keeps if it has no quorum
  * @param forgets whether a computer that hands over then forgets the event, instead of remaining a desk

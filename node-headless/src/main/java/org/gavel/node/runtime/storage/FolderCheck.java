@@ -18,6 +18,9 @@ import org.gavel.protocol.wire.Trust;
 /**
  * Says whether a data folder is trusted or doubtful, and why. A trusted folder has everything that its node has
  * promised and acknowledged. The check changes no file that a node reads, and the node may be running.
+ *
+ * <p>Each checkpoint records the length of every log and the checksum of its last record in {@code node.log}, as the
+ * fact {@code length-GROUP}.
  */
 public final class FolderCheck {
     /** A reason for doubt. */

@@ -18,7 +18,11 @@ import org.gavel.protocol.wire.InjectedFault.Kind;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.Worded;
 
-/** Injects faults into this node on request, if it was started with {@code --allow-faults}, and ends them on time. */
+/**
+ * Injects faults into this node on request, if it was started with {@code --allow-faults}, and ends them on time.
+ *
+ * <p>A command for a fault names an incarnation, and is acknowledged and shown in the node's status before it acts.
+ */
 public final class FaultHandler {
     /** A fault starts after this delay, so that its acknowledgement and the next batch of trace events leave first. */
     private static final long START_DELAY_MS = 60;

@@ -17,6 +17,18 @@ import org.gavel.protocol.identity.NodeRef;
  * Decides which nodes serve an auction and which of them are its acceptors, so that the auction survives the loss of
  * any one machine (protocol.md section 9). That takes three acceptors on three machines. Among equally good nodes, the
  * one that the caller lists first is chosen.
+ *
+ * <p>New members come from the machine that has the fewest. The voters are the followers, unless only a choice with the
+ * auctioneer is on three machines. The spare follower then receives the log without voting.
+ *
+ * <p>{@code Rebalancer} later moves a follower if that adds a machine, to a node that has been a member for three
+ * heartbeats.
+ *
+ * <p>Replacing a follower that is presumed dead may give one machine a majority of the voters that it did not have
+ * before. The auctioneer then waits until the ring has given that follower's place away. Its own machine may be the
+ * faulty one: if it cannot receive, all others look dead to it, and they could not elect a successor after the change.
+ *
+ * <p>The manager does not step down to serve an auction, so a machine that runs only the manager does not count.
  */
 public final class Placement {
     /** A follower that gives up its place, and the idle node that takes it. */

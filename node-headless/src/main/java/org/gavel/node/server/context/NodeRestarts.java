@@ -4,7 +4,21 @@ import java.util.function.Consumer;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Store;
 
-/** Ends this node's part in its groups, until the next process takes it up (protocol.md sections 7 and 8). */
+/**
+ * Ends this node's part in its groups, until the next process takes it up (protocol.md sections 7 and 8).
+ *
+ * <p>A rollback can also show without a contradicting entry.
+ *
+ * <p>A node of an event starts over if it learns that the ring has confirmed its own incarnation dead.
+ *
+ * <p>It also does so if it has no manager, and a working one keeps turning it away with an older view
+ * ({@code LostHistory}).
+ *
+ * <p>A manager or auctioneer steps down if a client or the directory shows that the lost history has used its epoch.
+ *
+ * <p>A follower that is asked for a pre-vote gives up a leader that has not acted as one for three heartbeats, because
+ * that leader may have forgotten its epoch.
+ */
 public final class NodeRestarts {
     private enum Phase {
         RUNNING,

@@ -22,6 +22,24 @@ import org.gavel.protocol.wire.Message;
 /**
  * Staffs a hosted event (protocol.md section 8). The event's profile decides who votes, in the ring and in every sale,
  * so silence changes nothing. A node leaves the sales first, then the ring, and then the profile.
+ *
+ * <p>Silence changes no configuration. Tokens skip the node, and the manager withdraws its web address. Members send
+ * failure notices directly. {@code status} calls a node missing only after a crash or three missed heartbeats.
+ *
+ * <p>A joining computer lists itself. The manager admits only listed nodes ({@code EventStaffing}), and each auctioneer
+ * adds them once they have caught up ({@code SaleVoters}).
+ *
+ * <p>A new sale has all voters as its voters. One that is off creates its empty replica when it reads the claim. This
+ * does not apply to a sale that was restored, continued or recovered, because its log did not begin empty.
+ *
+ * <p>A lost log is replaced like a joining node. Of two voters, the other continues alone in a new epoch (decision
+ * 0001). If the folder was moved in between, the new incarnation proves nothing about the old one, and replaces it only
+ * with a quorum of the others.
+ *
+ * <p>A computer that rejoins after its removal gets a new node ID, and so sets all its logs aside.
+ *
+ * <p>A node without a vote leaves the sales, then the view, and then the profile ({@code retire}), after which its
+ * computer stops it. If it leads, it calls an election.
  */
 final class EventStaffing implements RingStaffing {
     private final NodeContext context;

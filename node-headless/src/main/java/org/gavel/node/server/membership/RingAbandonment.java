@@ -12,6 +12,10 @@ import org.gavel.protocol.wire.Acceptor;
 /**
  * Makes a node leave a ring that can never regain a quorum, so that it can join or bootstrap another (protocol.md
  * section 4). A ring with users' data is never abandoned: only an operator may continue it.
+ *
+ * <p>A ring without users' data, even in uncommitted entries, is abandoned when too few replicas remain for a quorum,
+ * in its view or in a next view that may be committed. The survivor of a ring of two abandons it when another ring or a
+ * joining node appears, because it cannot admit anyone alone.
  */
 final class RingAbandonment {
     private final NodeContext context;

@@ -5,9 +5,9 @@ import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.wire.Acceptor;
 
 /**
- * Decides which replicas receive the leader's newest entries at once (protocol.md section 9, batching). The first entry
- * after an idle period goes to all. Entries that follow closely go only to a quorum, and the other replicas receive
- * them later in one message, with one fsync.
+ * Decides which replicas receive the leader's newest entries at once. The first entry after an idle period goes to all.
+ * Entries that follow closely go only to a quorum, and the other replicas receive them later in one message, with one
+ * fsync.
  *
  * <p>If a member of that quorum stops responding, commits are delayed once, by up to a period of 5 ms, or 25 ms under
  * heavy load. Batching is suspended while the acceptors change.

@@ -23,6 +23,9 @@ import org.gavel.protocol.wire.Worded;
  *
  * <p>A replica is identified by its log ID. A node that has lost its log comes back with a new one, and is then another
  * replica. Whether a node responds is not stored here: the table asks the failure detector.
+ *
+ * <p>The table holds only what this node has heard. A leader commits by its progress, and a candidate builds its
+ * epoch's quorum from the confirmed losses and the forgotten replicas.
  */
 public final class ReplicaTable {
     /** The state of a replica's log. Nothing is stored for a trusted one. */

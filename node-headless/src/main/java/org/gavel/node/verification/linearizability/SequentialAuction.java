@@ -12,7 +12,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Money;
 
 /**
- * The rules of protocol.md section 12 for one client at a time: what each operation must answer at a place of the order, and what it leaves
+ * The rules of rules.md for one client at a time: what each operation must answer at a place of the order, and what it leaves
  * behind. Not the servers' rules: written anew, to judge them.
  */
 final class SequentialAuction implements SequentialObject<AuctionPoint> {

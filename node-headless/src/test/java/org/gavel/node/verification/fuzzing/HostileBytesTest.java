@@ -8,6 +8,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Hostile bytes on a running auction (docs/internals/testing.md): no exception leaves a callback, memory stays flat, and the auction loses nothing.
  * {@code -Dgavel.hostile=N} says how many datagrams fall in all, {@code -Dgavel.seed=N} replays.
+ *
+ * <p>{@code mvn verify} sends corrupted real datagrams, which must cause no exception, unbounded memory or lost bid.
+ * The profile {@code full} adds garbage and client messages with valid checksums, and forged messages under any
+ * identity. Only the last may make a node exit, with {@code InvariantViolation}, when its group contradicts its
+ * committed log.
  */
 class HostileBytesTest {
     private static final long DATAGRAMS = Long.getLong("gavel.hostile", TestProfile.size(6_000, 150_000));

@@ -7,7 +7,19 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** The full search by hand, see docs/internals/testing.md. */
+/**
+ * The full search by hand, see docs/internals/testing.md.
+ *
+ * <p>Four mutations are omitted, because another rule makes them harmless:
+ *
+ * <p>A node becomes a voter before it has the log. It cannot acknowledge past a gap.
+ *
+ * <p>Configuration changes overlap. Promises are collected in all configurations.
+ *
+ * <p>Fragments are joined unchecked. A link delivers them in order.
+ *
+ * <p>Hop numbers restart with the process. Each view resets them.
+ */
 class PlantedBugSearchTest {
     @Test
     @EnabledIfSystemProperty(named = "gavel.planted.seeds", matches = "\\d+")

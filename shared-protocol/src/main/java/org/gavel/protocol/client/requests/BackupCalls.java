@@ -22,10 +22,12 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.RequestKind;
 
 /**
- * Reads a consistent snapshot of an event while it keeps running (protocol.md section 8).
+ * Reads a consistent snapshot of an event while it keeps running (rules.md).
  *
  * <p>The sales are frozen before the ring, which therefore has every guest and paddle that they name. The ledger in
  * turn names their purchases, so an attempt counts only if the ledger has not grown since before the sales were frozen.
+ *
+ * <p>Each leader first commits a no-op entry, which a deposed leader cannot.
  */
 public final class BackupCalls {
     /** No attempt begins after this time, which allows for two failovers. */

@@ -76,7 +76,7 @@ final class Audience {
         }
     }
 
-    /** An accepted bid may move the end (protocol.md section 12): told as an event of its own, under the bid's number. */
+    /** An accepted bid may move the end (rules.md): told as an event of its own, under the bid's number. */
     private void tellExtension(AuctionEvent event) {
         long end = event.outcome().lot().isEmpty() ? event.outcome().endsAtMs() : Outcome.ABSENT; // a lot's end is not the sale's
         boolean moved = endsAtMs != Outcome.ABSENT && end > endsAtMs && event.kind() == EventKind.BID;

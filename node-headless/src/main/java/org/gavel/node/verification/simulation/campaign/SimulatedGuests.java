@@ -33,7 +33,7 @@ final class SimulatedGuests {
     private static final long BLOCKED_MS = 4_000;
     private static final long UNBLOCKED_MS = 12_000;
     private static final int ATTEMPTS_PER_CRASH = 25;
-    /** An auction remembers this many keys of a guest (protocol.md section 12), so it forgets none in a run. */
+    /** An auction remembers this many keys of a guest (rules.md), so it forgets none in a run. */
     private static final int KEYS_PER_AUCTION = 32;
 
     private final World world;

@@ -22,7 +22,7 @@ import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * The rules of protocol.md section 12 written a second time, fed with the committed entries of one auction: what it expects of each is held against the outcome
+ * The rules of rules.md written a second time, fed with the committed entries of one auction: what it expects of each is held against the outcome
  * (invariants 5 and 6), and the entries of one client session against their order (invariants 3 and 8).
  */
 final class AuctionModel {

@@ -12,7 +12,7 @@ public final class InvariantNames {
     public static final String ONE_ORDER = "one-order-at-all-clients";
     /** 5. The price rises strictly; the winner is the highest valid bid. */
     public static final String HIGHEST_WINS = "price-rises-highest-bid-wins";
-    /** Lots of a sale come, go and are sold as its clerks and its clock say, each once (protocol.md section 12). */
+    /** Lots of a sale come, go and are sold as its clerks and its clock say, each once (rules.md). */
     public static final String LOT_BY_LOT = "lots-as-the-clerk-says";
     /** A lot with a fixed price sells what its rules allow, and never more than its quantity. */
     public static final String NEVER_OVERSOLD = "never-oversold";

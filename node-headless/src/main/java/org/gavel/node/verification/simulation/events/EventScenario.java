@@ -22,6 +22,11 @@ import org.gavel.protocol.web.Computer;
  * Takes an event through numbered steps that its seed chooses, and checks what its computers say in between.
  *
  * <p>In two of seven seeds, some nodes get a quarter or a tenth of a core, which doubles the time limits.
+ *
+ * <p>Files are damaged, deleted, rolled back and cloned. The checks try what each Overview promises, and in the end the
+ * organiser does only what the Overviews advise. The event must then work, and show every loss. No invariant is
+ * suspended, but a history may fork after a continuation, a clone, or a rollback that is unnoticed or reaches back to
+ * other voters or other damage.
  */
 public final class EventScenario {
     /** A step and the pause after it take about this long. */

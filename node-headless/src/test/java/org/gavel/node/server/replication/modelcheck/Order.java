@@ -4,6 +4,15 @@ package org.gavel.node.server.replication.modelcheck;
  * Which nodes' moves may be tried without those of the others: a persistent set (Godefroid 1996). Moves of different nodes commute, and a node touches another only by
  * sending to it, over a link that is not empty it only adds behind what comes first anyhow; or by what the world says ({@link #touched}). It sends to those whom the world names and answers whom
  * it hears ({@link Ensemble#maySendTo} checks that).
+ *
+ * <p>In elections without lost, reordered or repeated messages or early timers, it leaves out each token's hop count
+ * and initiator, which decide nothing there, and delivers a surviving node's acknowledgements at once. {@code
+ * -Dworlds.ask=true} turns that off.
+ *
+ * <p>The checker skips states and orderings that cannot change the outcome. It chooses in advance which nodes may
+ * crash or be nominated, and searches only one of the symmetric choices. Steps of different nodes commute, so it uses
+ * persistent sets (Godefroid 1996), and crashes a node only after one of its own steps. It drops messages that the
+ * production code ignores, and renames hop numbers, which are only compared for equality (Wolper 1986).
  */
 final class Order {
     /** What the set is made of: bits are nodes. To be filled before {@link #persistent}. */

@@ -11,6 +11,11 @@ import org.junit.jupiter.api.Test;
 /**
  * The long searches of docs/internals/model-checking.md. No part of a build (its name is not a test's); run as said there, with
  * {@code -Dworlds=lcr,groups,bugs} or names of {@link Worlds} or {@link Mutation}, {@code -Dworlds.states}, {@code -Dworlds.seconds} (per search).
+ *
+ * <p>{@code -Dworlds.stories=true} prints the shortest trace that exposes each mutation. {@code -Dworlds.nodes} (5)
+ * and {@code -Dworlds.crashes} (2) bound the rings of {@code lcr}. {@code -Dworlds.unreduced=true} turns the
+ * reductions off, except in the search for a mutation. A search stops after 50 million states or 300 seconds by
+ * default.
  */
 final class SmallWorldsCampaign {
     private final Search.Limits limits = new Search.Limits(Long.getLong("worlds.states", 50_000_000), 10_000, Integer.getInteger("worlds.seconds", 300));
