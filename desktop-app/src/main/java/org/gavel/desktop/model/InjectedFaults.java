@@ -42,12 +42,12 @@ public final class InjectedFaults {
     }
 
     /** Returns whether a node looks dead only because it is paused or isolated, so that there is nothing to restart. */
-    public static boolean isOnlySilenced(NodeView node, ClusterView view) {
+    public static boolean isOnlySilenced(NodeView node, PowerView power) {
         // The app needs a few heartbeats to find a node again once its fault has ended.
         List<Kind> kinds = node.status().faultsAfter(Math.max(0, node.seenMsAgo() - OwnReach.RETURN_MS)).stream()
                 .map(InjectedFault::kind)
                 .toList();
-        return view.power().of(node.uid()) == NodePower.ON
+        return power.of(node.uid()) == NodePower.ON
                 && Failure.of(node.why()) == Failure.SILENT
                 && (kinds.contains(Kind.PAUSE) || kinds.contains(Kind.ISOLATE))
                 && !kinds.contains(Kind.KEEP_DOWN);

@@ -45,7 +45,7 @@ final class Sides {
         } else if (starting) {
             banners.add(new Banner(Banner.Kind.NOTICE, "Nodes are starting. Auctions resume when a quorum is back."));
         } else if (noneHeard) {
-            banners.add(new Banner(Banner.Kind.WARNING, whyNoneResponds(all)));
+            banners.add(new Banner(Banner.Kind.WARNING, whyNoneResponds(all, accounts.ring(), power)));
         }
         if (frame.market().list() != null && frame.market().list().warning() != null) {
             banners.add(new Banner(Banner.Kind.WARNING, frame.market().list().warning()));
@@ -58,8 +58,9 @@ final class Sides {
         if (all.stream().anyMatch(NodeView::isOutOfReach)) {
             // The votes that the app can count say little then, and the nodes that it misses may be healthy.
             clear();
+            boolean injected = all.stream().filter(NodeView::isOutOfReach).allMatch(node -> InjectedFaults.isOnlySilenced(node, power));
             banners.add(new Banner(Banner.Kind.NO_QUORUM, "This computer hears only " + all.stream().filter(NodeView::isHeard).count() + " of " + all.size()
-                + " nodes. Check its network, and then the other machines."));
+                + (injected ? " nodes because of the injected faults." : " nodes. Check its network, and then the other machines.")));
             return banners;
         }
         sides = sides(living);
@@ -92,13 +93,16 @@ final class Sides {
         return banners;
     }
 
-    /** Only silence can be the network's fault. */
-    private static String whyNoneResponds(List<NodeView> all) {
-        List<Failure> failures = all.stream().map(node -> Failure.of(node.why())).toList();
-        if (failures.contains(Failure.SILENT)) {
-            return "Connection lost: no node is responding. Check this computer's network, and then the other machines.";
+    /** Only silence that no injected fault explains can be the network's fault. */
+    private static String whyNoneResponds(List<NodeView> all, GroupAccount ring, PowerView power) {
+        List<NodeView> silent = all.stream().filter(node -> Failure.of(node.why()) == Failure.SILENT).toList();
+        if (!silent.isEmpty()) {
+            return silent.stream().allMatch(node -> InjectedFaults.isOnlySilenced(node, power)) ? "No node is responding because of the injected faults."
+                : "Connection lost: no node is responding. Check this computer's network, and then the other machines.";
         }
-        return (failures.contains(Failure.CRASHED) ? "All nodes have stopped." : "All nodes were shut down.") + " Start them again to continue.";
+        boolean crashed = all.stream().anyMatch(node -> Failure.of(node.why()) == Failure.CRASHED);
+        return (crashed ? "All nodes have stopped. " : "All nodes were shut down. ")
+            + (ring.remedy().giveUp() ? "Too many logs are lost for a restart to help. Only nodes that run with --data keep their logs." : "Start them again to continue.");
     }
 
     private static String powerOff(PowerView power, boolean allOff, int all) {

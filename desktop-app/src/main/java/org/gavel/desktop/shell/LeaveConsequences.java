@@ -29,7 +29,9 @@ record LeaveConsequences(boolean ends, String loss) {
                                 true, "The simulated cluster exists only in this app. You will lose:" + named(board)))
                         : Optional.empty();
             case LIVE ->
-                feed.nodesOfItsOwn() > 0 ? Optional.of(ofOwnNodes(feed.nodesOfItsOwn(), view, board)) : ofBids(board);
+                feed.nodesOfItsOwn() > 0
+                        ? Optional.of(ofOwnNodes(feed.nodesOfItsOwn(), view, board))
+                        : ofBids(view, board);
         };
     }
 
@@ -56,14 +58,15 @@ record LeaveConsequences(boolean ends, String loss) {
                         : start + " Bids and results are not stored anywhere else. You will lose:" + named(board));
     }
 
-    private static Optional<LeaveConsequences> ofBids(List<BoardLine> board) {
+    private static Optional<LeaveConsequences> ofBids(ClusterView view, List<BoardLine> board) {
         List<BoardLine> mine = board.stream().filter(BoardLine::bidding).toList();
+        String outlook = view.isStale()
+                ? "No node is responding. If the auctions continue,"
+                : "Your bids remain valid and the cluster keeps running, but";
         return mine.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new LeaveConsequences(
-                        false,
-                        "Your bids remain valid and the cluster keeps running, but you will not be notified if you are outbid:"
-                                + named(mine)));
+                        false, outlook + " you will not be notified if you are outbid:" + named(mine)));
     }
 
     private static String named(List<BoardLine> board) {

@@ -84,16 +84,18 @@ public final class NotesExport {
     }
 
     void save(NotesPart part) {
+        Notice waiting = Notice.of("Exporting…", "The app is drawing the pages.");
         SaveDialog.ask(
-                desk,
-                "Export: " + part.title(),
-                name(desk.feed().cluster(), part),
-                "Nothing was exported",
-                () -> {
-                    desk.notify(Notice.of("Exporting…", "The app is drawing the pages."));
-                    return of(part);
-                },
-                new FileChooser.ExtensionFilter("PDF or PNG, by file extension", "*.pdf", "*.png"));
+                        desk,
+                        "Export: " + part.title(),
+                        name(desk.feed().cluster(), part),
+                        "Nothing was exported",
+                        () -> {
+                            desk.notify(waiting);
+                            return of(part);
+                        },
+                        new FileChooser.ExtensionFilter("PDF or PNG, by file extension", "*.pdf", "*.png"))
+                .thenRun(() -> desk.withdraw(waiting));
     }
 
     /**

@@ -2,6 +2,7 @@ package org.gavel.desktop.ui;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javafx.stage.FileChooser;
@@ -25,21 +26,24 @@ public final class SaveDialog {
      * @param name the suggested file name
      * @param failure the heading of the notice if the file cannot be written
      * @param content copies what is to be saved, on the JavaFX thread, once the file is chosen
+     * @return whether a file was written, once the outcome has been shown
      */
-    public static void ask(
+    public static CompletableFuture<Boolean> ask(
             Desk desk,
             String title,
             String name,
             String failure,
             Supplier<Writing> content,
             FileChooser.ExtensionFilter... filters) {
-        desk.chooseFileToSave(title, name, filters).ifPresent(file -> {
+        Optional<Path> file = desk.chooseFileToSave(title, name, filters);
+        if (file.isPresent()) {
             try {
-                save(desk, file, failure, content.get());
+                return save(desk, file.get(), failure, content.get());
             } catch (RuntimeException | OutOfMemoryError e) {
                 desk.notify(Notice.failure(failure, e));
             }
-        });
+        }
+        return CompletableFuture.completedFuture(false);
     }
 
     /** Writes the file in the background, and shows the outcome. The result says whether it was written. */

@@ -15,6 +15,7 @@ import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.SimulationSize;
+import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
@@ -157,12 +158,27 @@ class LeavingTest {
         assertThat(consequences(0, 3, FeedMode.REPLAY, lamp)).isEmpty();
     }
 
+    @Test
+    void shouldNotSayThatAStoppedClusterKeepsRunning() {
+        BoardLine lamp = new BoardLine(
+                "lamp-1", "Lamp", "125.00", 3, "you", "", "1:10", "leading", true, false, false, MoneyFormat.PLAIN);
+        FakeFeed stopped = FakeFeed.ringOf(3);
+        stopped.mode(FeedMode.LIVE);
+        stopped.take().nodes().forEach(node -> stopped.lose(node.status(), "it shut down"));
+
+        assertThat(LeaveConsequences.of(stopped, new ClusterModel().absorb(stopped.take()), List.of(lamp))
+                        .orElseThrow()
+                        .loss())
+                .startsWith("No node is responding.")
+                .contains("Lamp")
+                .doesNotContain("keeps running", "remain valid");
+    }
+
     private static String consequences(int own, int alive, FeedMode mode, BoardLine... board) {
         FakeFeed some = FakeFeed.ringOf(alive);
         some.nodesOfItsOwn(own);
         some.mode(mode);
-        return LeaveConsequences.of(
-                        some, new org.gavel.desktop.model.ClusterModel().absorb(some.take()), List.of(board))
+        return LeaveConsequences.of(some, new ClusterModel().absorb(some.take()), List.of(board))
                 .map(LeaveConsequences::loss)
                 .orElse("");
     }

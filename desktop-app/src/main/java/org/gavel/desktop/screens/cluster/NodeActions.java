@@ -48,7 +48,7 @@ final class NodeActions {
     Optional<String> whyNot(NodeAction action, NodeView node) {
         return action.whyNot(node, desk.feed().nodes(), desk.feed().mode(), desk.readOnly())
             .or(() -> action.whyNot(node, desk.view().get().power().of(node.uid())))
-            .or(() -> action == NodeAction.RESTART && InjectedFaults.isOnlySilenced(node, desk.view().get())
+            .or(() -> action == NodeAction.RESTART && InjectedFaults.isOnlySilenced(node, desk.view().get().power())
                 ? Optional.of(node.name() + " is still running. It responds again when its fault ends.") : Optional.empty());
     }
 

@@ -42,7 +42,7 @@ public final class PowerSwitch {
 
     List<NodeView> stoppedNodes(ClusterView view) {
         return view.nodes().stream()
-                .filter(node -> !node.health().isLiving() && !InjectedFaults.isOnlySilenced(node, view))
+                .filter(node -> !node.health().isLiving() && !InjectedFaults.isOnlySilenced(node, view.power()))
                 .filter(node -> List.of(NodePower.ON, NodePower.OFF)
                         .contains(view.power().of(node.uid())))
                 .filter(node -> commands().whyNoRestart(node.uid()).isEmpty())

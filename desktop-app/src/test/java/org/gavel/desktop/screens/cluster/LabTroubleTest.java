@@ -15,19 +15,22 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.InjectedFault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks what the app says about the README's lab, which has four nodes on each of three machines. */
 class LabTroubleTest {
     private WatchedWorld watched;
     private World world;
     private SimulatedClient user;
+    private boolean storesData = true;
 
     private void open(String machineOfApp) {
         watched = new WatchedWorld(
-                1, machineOfApp, WorldSettings.DEFAULTS.withLasting(true).withFounders(7));
+                1, machineOfApp, WorldSettings.DEFAULTS.withLasting(storesData).withFounders(7));
         world = watched.world();
         user = world.newClientOn("mika", machineOfApp);
         watched.pollMarket(user.client());
@@ -102,5 +105,28 @@ class LabTroubleTest {
         assertThat(watch(15_000)).noneMatch(line -> line.contains("network"));
         assertThat(news()).containsExactly("All nodes were shut down. Start them again to continue.");
         assertThat(watched.view().nodes()).hasSize(12).allMatch(node -> Failure.of(node.why()) == Failure.SHUT_DOWN);
+    }
+
+    @Test
+    void shouldNotPromiseThatALabWithoutDataContinues() {
+        storesData = false;
+        openWithAuction("laptop");
+        world.nodes().forEach(SimulatedNode::terminate);
+
+        assertThat(watch(15_000)).noneMatch(line -> line.contains("Start them again"));
+        assertThat(news())
+                .containsExactly("All nodes were shut down. Too many logs are lost for a restart to help."
+                        + " Only nodes that run with --data keep their logs.");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ISOLATE", "PAUSE"})
+    void shouldNotBlameItsOwnNetworkForInjectedFaults(InjectedFault.Kind kind) {
+        openWithAuction("laptop");
+        world.nodes().forEach(node -> node.inject(InjectedFault.of(kind, 30_000)));
+
+        assertThat(watch(20_000)).noneMatch(line -> line.contains("Check"));
+        assertThat(news()).contains("No node is responding because of the injected faults.");
+        assertThat(watch(20_000)).noneMatch(line -> line.contains("Check"));
     }
 }

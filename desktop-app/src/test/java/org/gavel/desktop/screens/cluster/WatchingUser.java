@@ -131,7 +131,7 @@ final class WatchingUser {
         boolean wasBlind = false;
         if (news().contains("The power is off.") || mentions("Start them again")) {
             cluster.restart(cluster.world.nodes());
-        } else if (mentions("network, and then the other machines")) {
+        } else if (mentions("network, and then the other machines") || mentions("because of the injected faults")) {
             cluster.heal();
             cluster.restart(cluster.world.nodes());
             wasBlind = true;
