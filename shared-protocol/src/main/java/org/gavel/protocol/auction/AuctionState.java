@@ -268,8 +268,7 @@ public final class AuctionState {
         } catch (MalformedException e) {
             return outcome("unknown", Result.REJECTED, Uid.NOBODY, 0, ReasonCode.MALFORMED_COMMAND.with());
         }
-        sale.adopt(rules);
-        sale.extendAfterOutage(timeMs);
+        sale.goOn(rules, timeMs);
         return outcome("go-on", Result.ACCEPTED, Uid.NOBODY, 0, Reason.NONE);
     }
 

@@ -3,7 +3,7 @@ package org.gavel.protocol.auction;
 import java.util.Map;
 
 /**
- * What a correction of one lot needs to know about its sale, as it is now.
+ * What a bid or a correction needs to know about its sale, as it is now.
  *
  * @param bills see {@link Amendments#bills}
  */

@@ -13,23 +13,38 @@ import org.gavel.protocol.wire.JsonFields;
 /** Holds the lots of a sale in list order and finds them by number. */
 final class SaleList {
     private Map<String, LotState> lots = new LinkedHashMap<>();
+    /** The result of {@link #firstEndMs}, which is asked for after every bid; or -1 if it must be recomputed. */
+    private long firstEndMs = -1;
 
     /** Returns the lot with this number, ignoring case and surrounding spaces, or null. */
     LotState lot(String number) {
         return lots.get(SaleLot.key(number));
     }
 
+    /** Returns the lot with this number if it is open, and otherwise null. */
+    LotState openLot(String number) {
+        LotState lot = lot(number);
+        return lot == null || lot.phase() != LotPhase.OPEN ? null : lot;
+    }
+
     LotState put(LotState lot) {
-        lots.put(lot.lot().key(), lot);
+        LotState before = lots.put(lot.lot().key(), lot);
+        if (before == null
+                || before.phase() != lot.phase()
+                || before.standing().endsAtMs() != lot.standing().endsAtMs()) {
+            firstEndMs = -1;
+        }
         return lot;
     }
 
     void remove(LotState lot) {
         lots.remove(lot.lot().key());
+        firstEndMs = -1;
     }
 
     void change(UnaryOperator<LotState> change) {
         lots.replaceAll((key, lot) -> change.apply(lot));
+        firstEndMs = -1;
     }
 
     Stream<LotState> in(LotPhase phase) {
@@ -41,12 +56,24 @@ final class SaleList {
         return in(phase).findFirst().orElse(null);
     }
 
+    /** Returns the earliest end of any open lot, or 0 if none is open. */
+    long firstEndMs() {
+        if (firstEndMs < 0) {
+            firstEndMs = in(LotPhase.OPEN)
+                    .mapToLong(lot -> lot.standing().endsAtMs())
+                    .min()
+                    .orElse(0);
+        }
+        return firstEndMs;
+    }
+
     List<LotState> all() {
         return List.copyOf(lots.values());
     }
 
     void replaceAll(List<LotState> others) {
         lots = new LinkedHashMap<>();
+        firstEndMs = -1;
         others.forEach(this::put);
     }
 

@@ -3,7 +3,7 @@
  * <p>Source: protocol.md sections 9 (commands, time) and 12 (rules); replicated by section 7.
  * <p>Messages: none of its own; {@link org.gavel.protocol.auction.AuctionCommand} is the body of a log entry,
  * {@link org.gavel.protocol.auction.Outcome} the answer, {@link org.gavel.protocol.auction.AuctionSnapshot} what a newcomer starts from.
- * <p>A sale of many lots is an auction whose item has {@link org.gavel.protocol.auction.SaleTerms}: {@code Sale} holds its lots, {@link org.gavel.protocol.auction.SaleWord} is what
+ * <p>A sale of many lots is an auction whose item has {@link org.gavel.protocol.auction.SaleTerms}: {@code Sale} joins its parts, {@link org.gavel.protocol.auction.SaleWord} is what
  * clerks and bidders say to it.
  * <p>{@link org.gavel.protocol.auction.PriceRules} decides what a bid, a maximum or a buy-now does to the price of a lot or item.
  * <p>The rules explain an outcome with a {@link org.gavel.protocol.auction.ReasonCode} and its arguments, never with a sentence.

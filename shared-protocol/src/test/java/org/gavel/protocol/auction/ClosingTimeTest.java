@@ -81,7 +81,7 @@ class ClosingTimeTest {
         assertThat(room.state.lot("3").orElseThrow().standing().endsAtMs()).isEqualTo(91 * MINUTE);
 
         room.clerk(SaleWord.closes(EIGHT_PM + 1).sentAt(EIGHT_PM));
-        assertThat(room.standing().endsAtMs()).isEqualTo(Sale.LEFT_MS_MIN);
+        assertThat(room.standing().endsAtMs()).isEqualTo(SaleClock.LEFT_MS_MIN);
     }
 
     @Test
