@@ -71,7 +71,6 @@
   <dependencyManagement>
     <dependencies>
       <dependency><groupId>org.gavel</groupId><artifactId>shared-protocol</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>org.gavel</groupId><artifactId>shared-protocol</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>org.gavel</groupId><artifactId>node-headless</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>${gson.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
@@ -114,12 +113,21 @@
     </dependencies>
   </dependencyManagement>
 
-  <dependencies>
-    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
-  </dependencies>
-
   <profiles>
+    <profile>
+      <!-- -Dquick builds only the jars. It neither compiles the tests nor downloads their libraries. -->
+      <id>quick</id>
+      <activation><property><name>quick</name></property></activation>
+      <properties><maven.test.skip>true</maven.test.skip></properties>
+    </profile>
+    <profile>
+      <id>test-libraries</id>
+      <activation><property><name>!quick</name></property></activation>
+      <dependencies>
+        <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
     <profile>
       <!-- Simulations are quicker with large pages. Only a JVM for Linux knows this option. -->
       <id>large-pages</id>

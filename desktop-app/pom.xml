@@ -48,12 +48,18 @@
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <!-- Not for tests alone: renders a picture where there is no display. -->
     <dependency><groupId>org.testfx</groupId><artifactId>openjfx-monocle</artifactId></dependency>
-    <dependency><groupId>org.testfx</groupId><artifactId>testfx-junit5</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <profiles>
+    <profile>
+      <id>test-libraries</id>
+      <activation><property><name>!quick</name></property></activation>
+      <dependencies>
+        <dependency><groupId>org.testfx</groupId><artifactId>testfx-junit5</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
     <profile>
       <!-- Runs this module's tests alone, including most screens. The tag "long" matters only here. -->
       <id>ui</id>

@@ -25,33 +25,39 @@
     <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId></dependency>
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-csv</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
-    <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel-reader</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel</artifactId></dependency>
     <dependency><groupId>org.eclipse.jetty</groupId><artifactId>jetty-server</artifactId></dependency>
     <dependency><groupId>io.nayuki</groupId><artifactId>qrcodegen</artifactId></dependency>
     <dependency><groupId>net.coobird</groupId><artifactId>thumbnailator</artifactId></dependency>
     <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></dependency>
-    <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId><scope>test</scope></dependency>
-    <dependency>
-      <groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope>
-      <exclusions>
-        <!-- This downloads browsers. The tests use the one that is installed. -->
-        <exclusion><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-manager</artifactId></exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><scope>test</scope>
-      <exclusions>
-        <!-- The tests use only the script in this jar. -->
-        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
-      </exclusions>
-    </dependency>
-    <dependency><groupId>com.ibm.icu</groupId><artifactId>icu4j</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.formdev</groupId><artifactId>flatlaf-fonts-inter</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <profiles>
+    <profile>
+      <id>test-libraries</id>
+      <activation><property><name>!quick</name></property></activation>
+      <dependencies>
+        <dependency><groupId>org.dhatim</groupId><artifactId>fastexcel-reader</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId><scope>test</scope></dependency>
+        <dependency>
+          <groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-chrome-driver</artifactId><scope>test</scope>
+          <exclusions>
+            <!-- This downloads browsers. The tests use the one that is installed. -->
+            <exclusion><groupId>org.seleniumhq.selenium</groupId><artifactId>selenium-manager</artifactId></exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>com.deque.html.axe-core</groupId><artifactId>selenium</artifactId><scope>test</scope>
+          <exclusions>
+            <!-- The tests use only the script in this jar. -->
+            <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+          </exclusions>
+        </dependency>
+        <dependency><groupId>com.ibm.icu</groupId><artifactId>icu4j</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>com.formdev</groupId><artifactId>flatlaf-fonts-inter</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
     <profile>
       <id>ui</id>
       <properties><skipTests>true</skipTests></properties>
@@ -73,6 +79,7 @@
             <configuration>
               <target>
                 <java classname="org.gavel.node.verification.mutation.compiler.BrokenRulesBuild" fork="true" failonerror="true" classpathref="maven.compile.classpath">
+                  <jvmarg value="-XX:TieredStopAtLevel=1"/>
                   <arg file="${project.basedir}/.."/>
                   <arg file="${project.build.outputDirectory}"/>
                 </java>
