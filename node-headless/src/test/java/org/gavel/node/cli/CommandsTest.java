@@ -146,6 +146,15 @@ class CommandsTest {
     }
 
     @Test
+    void shouldExplainTheWordsOfStatusToAPersonButNotToAScript() {
+        assertThat(program.run("status")).isZero();
+        assertThat(program.out).filteredOn(line -> line.contains("inm")).hasSize(1);
+        program.interactive = true;
+        assertThat(program.run("status")).isZero();
+        assertThat(program.out).endsWith("inm is the manager, active an auctioneer, and LEADER the high bidder.");
+    }
+
+    @Test
     void shouldShowTheResultsOfAllWhereNoSaleIsNamed() {
         assertThat(program.run("results")).as("%s", program.err).isZero();
         assertThat(program.out).containsExactly("no auction has ended yet");

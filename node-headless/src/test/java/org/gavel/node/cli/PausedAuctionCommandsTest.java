@@ -59,9 +59,8 @@ class PausedAuctionCommandsTest {
 
         assertThat(program.run("bid", "lamp-3", "130")).isZero();
         assertThat(program.err)
-                .containsExactly(
-                        SENTENCE
-                                + "; your bid waits for an answer until --timeout expires; 'status' shows which nodes are back");
+                .containsExactly(SENTENCE
+                        + "; this command keeps trying until --timeout expires; 'status' shows which nodes are back");
         assertThat(program.out).containsExactly("130.00 is the high bid in lamp-3 (event 7)");
     }
 
@@ -107,7 +106,7 @@ class PausedAuctionCommandsTest {
                         "nobody bid"));
         assertThat(program.run("status")).isZero();
         assertThat(program.out)
-                .endsWith(
+                .containsSequence(
                         "no auction is running",
                         "",
                         "RESULT  ITEM           SOLD TO               FOR     BIDS",

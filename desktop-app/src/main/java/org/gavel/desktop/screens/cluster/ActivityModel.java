@@ -179,7 +179,7 @@ final class ActivityModel {
             detail = "It was the only candidate";
         } else {
             // The app has missed the election, and has only seen a follower learn of it.
-            detail = "Elected by this time, out of sight";
+            detail = "Elected earlier, while this app was not watching";
         }
         boolean isTimed = account.cause().isFailure() || account.cause() == Cause.YIELDED;
         String office = account.isOfRing() ? "manager" : "auctioneer";

@@ -60,7 +60,10 @@ final class AuctionPauses {
     }
 
     private void add(Tick tick, ActivityEntry.Kind kind, String headline, GroupAccount auction) {
-        String detail = auction.title() + (seenServing.contains(auction.group()) ? "" : ", by this time");
+        String detail = auction.title()
+                + (seenServing.contains(auction.group())
+                        ? ""
+                        : "; this began earlier, while this app was not watching");
         entries.addFirst(new ActivityEntry(tick.view().nowMs(), kind, headline, "", "", detail, null));
         if (entries.size() > ActivityModel.ENTRIES_MAX) {
             entries.removeLast();

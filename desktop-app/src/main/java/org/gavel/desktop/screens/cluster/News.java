@@ -124,7 +124,7 @@ record News(Urgency urgency, List<String> lines) {
     private static String sentence(InjectedFaults.Line fault, boolean split) {
         String left = Durations.clock(fault.leftMs() + 500);
         boolean inHeadline = split && fault.isPartition();
-        return (inHeadline ? "The partition" : fault.text() + ". This") + " ends in " + left + ".";
+        return (inHeadline ? "The partition" : fault.text() + ". This fault") + " ends by itself in " + left + ".";
     }
 
     private static List<String> sentences(List<Banner> banners, Banner.Kind kind) {

@@ -72,7 +72,9 @@ final class ActivityChecks {
             assertThat(trueAtMs.getOrDefault(subject + fact, 0L))
                     .as("the last time at which '%s%s' was true", subject, entry.after())
                     .isGreaterThan(
-                            entry.detail().contains("by this time") ? startMs : entry.atMs() - WatchingUser.NOTICE_MS);
+                            entry.detail().contains("while this app was not watching")
+                                    ? startMs
+                                    : entry.atMs() - WatchingUser.NOTICE_MS);
             if (entry.after().equals(" crashed")) {
                 assertThat(cluster.history)
                         .as("%s crashed", subject)

@@ -255,7 +255,7 @@ class FaultMenuTest {
     }
 
     private boolean showsNoFault() {
-        return !news().contains("ends in")
+        return !news().contains("ends by itself in")
                 && InjectedFaults.of(window.window().view().get()).lines().isEmpty();
     }
 

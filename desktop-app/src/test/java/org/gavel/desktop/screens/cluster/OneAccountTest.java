@@ -92,7 +92,7 @@ class OneAccountTest {
                 .singleElement()
                 .extracting(ActivityEntry::detail)
                 .asString()
-                .contains("by this time");
+                .contains("while this app was not watching");
     }
 
     @Test

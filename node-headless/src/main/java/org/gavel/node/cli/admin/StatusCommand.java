@@ -73,6 +73,10 @@ public final class StatusCommand extends ClientCommand {
             out(GSON.toJson(Json.add(GSON.toJsonTree(status).getAsJsonObject(), "web", web.toJson())));
         } else {
             Tables.status(status, web.lines()).forEach(this::out);
+            if (context.interactive()) { // A script that looks for these words must find only the tables' rows.
+                out("");
+                out("inm is the manager, active an auctioneer, and LEADER the high bidder.");
+            }
         }
     }
 }

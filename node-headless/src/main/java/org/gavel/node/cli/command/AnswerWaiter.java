@@ -50,8 +50,8 @@ public final class AnswerWaiter {
                 .map(AuctionInfo::notice)
                 .findFirst()
                 .filter(notice -> notified.compareAndSet(false, true))
-                .ifPresent(notice ->
-                        lines.err(Tables.plain(notice + "; your bid waits for an answer until --timeout expires"
+                .ifPresent(
+                        notice -> lines.err(Tables.plain(notice + "; this command keeps trying until --timeout expires"
                                 + (advice.isEmpty() ? "; 'status' shows which nodes are back" : ". " + advice))));
     }
 }
