@@ -1,6 +1,6 @@
 /**
  * The rules of an auction. Purpose: decide, at its place in the total order, what every command does; the same on every replica.
- * <p>Source: protocol.md sections 9 (commands, time) and 12 (rules); replicated by section 7.
+ * <p>Source: rules.md, and protocol.md section 9 (commands, time); replicated by section 7.
  * <p>Messages: none of its own; {@link org.gavel.protocol.auction.AuctionCommand} is the body of a log entry,
  * {@link org.gavel.protocol.auction.Outcome} the answer, {@link org.gavel.protocol.auction.AuctionSnapshot} what a newcomer starts from.
  * <p>A sale of many lots is an auction whose item has {@link org.gavel.protocol.auction.SaleTerms}: {@code Sale} joins its parts, {@link org.gavel.protocol.auction.SaleWord} is what

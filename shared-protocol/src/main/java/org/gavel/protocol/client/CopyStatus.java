@@ -9,9 +9,9 @@ import org.gavel.protocol.web.EventProfile;
 /**
  * What one node of an event says about its own copy.
  *
- * <p>Each node answers a census with the state of its own copy, even if it has no ring. A computer is *connected* only
- * if its data is trusted, and it has stored what its leaders announced three heartbeats ago. Nodes of another version
- * are ignored, and named by their addresses. Of two nodes with one ID, the later one stops, and its computer becomes a
+ * <p>Each node answers a census with the state of its own copy, even if it has no ring. A computer is connected only if
+ * its data is trusted, and it has stored what its leaders announced three heartbeats ago. Nodes of another version are
+ * ignored, and named by their addresses. Of two nodes with one ID, the later one stops, and its computer becomes a
  * desk.
  *
  * @param computer the ID of its computer, or an empty string if it does not know that

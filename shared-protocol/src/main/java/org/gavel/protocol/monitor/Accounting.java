@@ -27,11 +27,11 @@ import org.gavel.protocol.wire.Trust;
  * does. A viewpoint of NOBODY is the observer's own.
  *
  * <p>Each replica says what it believes in a {@code GroupReport}: its state, its leader and epoch, and its table of
- * replicas with the tally of the epoch's quorum. The app gives it the reports in the statuses. The node that answers
- * clients gives it its own, and those that replicas without a working leader send it at every heartbeat
- * ({@code CopyReport}). A group is *paused* only if the voters that are out of sight cannot be a quorum, and is
- * otherwise *unknown*. The remedy is the least that restores a quorum in every configuration. It loses data only if no
- * restart can help.
+ * replicas with the tally of the epoch's quorum. The app merges the reports in the statuses. The node that answers
+ * clients merges its own with those that replicas without a working leader send at every heartbeat
+ * ({@code CopyReport}). A group is paused only if the voters that are out of sight cannot be a quorum, and is otherwise
+ * unknown. The remedy is the least that restores a quorum in every configuration. It loses data only if no restart can
+ * help.
  */
 public final class Accounting {
     /**

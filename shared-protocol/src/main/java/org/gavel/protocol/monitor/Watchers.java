@@ -20,11 +20,11 @@ import org.gavel.protocol.wire.Message;
  * Holds the subscriptions to this node, and sends them its statuses and events (protocol.md section 11). Each message
  * is encoded once for all its receivers, and {@link WatchPace} decides how often messages leave.
  *
- * <p>A node takes 256, and tells any further watcher why it is refused. It answers a subscription or renewal with its
- * whole {@code NodeStatus}, to that watcher alone. At every heartbeat and on every change, all watchers get the status,
- * compressed once with the previous one as the dictionary. A watcher that lacks the previous one renews. Trace events
- * travel in compressed batches. Under load, bid events are sampled, and excess events are dropped and counted, except
- * those of elections.
+ * <p>A node takes 256 subscriptions, and tells any further watcher why it is refused. It answers a subscription or
+ * renewal with its whole {@code NodeStatus}, to that watcher alone. At every heartbeat and on every change, all
+ * watchers get the status, compressed once with the previous one as the dictionary. A watcher that lacks the previous
+ * one renews. Trace events travel in compressed batches. Under load, bid events are sampled, and excess events are
+ * dropped and counted, except those of elections.
  */
 public final class Watchers {
     /** The limit is above a lecture hall, and keeps one round of sending within a few milliseconds. */

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The rules of rules.md, one by one, and the traps of section 14 by name. */
+/** The rules of rules.md, one by one, and the traps of protocol.md section 14 by name. */
 class AuctionStateTest {
     private static final Uid SELLER = new Uid(1);
     private static final Uid ANA = new Uid(0xA);

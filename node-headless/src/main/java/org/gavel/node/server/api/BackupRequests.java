@@ -23,7 +23,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Message;
 
-/** Gives an event's staff the state of the groups that this node leads, for a backup (protocol.md section 8). */
+/** Gives an event's staff the state of the groups that this node leads, for a backup (rules.md). */
 final class BackupRequests {
     private static final int PIECE_BYTES = 96 << 10;
     private static final long COMMIT_CHECK_MS = 5;

@@ -18,8 +18,8 @@ import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
 
 /**
- * Gives a sale the same voters as its event (protocol.md section 8). A silent voter keeps its place. A new one, or one
- * that has lost its log, is a learner until it has caught up.
+ * Gives a sale the same voters as its event (rules.md). A silent voter keeps its place. A new one, or one that has lost
+ * its log, is a learner until it has caught up.
  */
 final class SaleVoters implements Staffing {
     private final NodeContext context;

@@ -23,21 +23,19 @@ import org.gavel.protocol.client.NewItem;
 import org.gavel.protocol.host.Timers;
 
 /**
- * A catalogue in a database, as the manager uses it (protocol.md section 8). The ring's log has the last word on the
- * items that this cluster is using, because the database learns of their fate later.
+ * A catalogue in a database, as the manager uses it (rules.md). The ring's log has the last word on the items that this
+ * cluster is using, because the database learns of their fate later.
  *
- * <p>The manager reads the item's row and commits the ring's claim, which carries the item.
- *
- * <p>It claims the item in the database, which allows one claim per item. If the database refuses or the row has
- * changed, the auction lapses.
- *
- * <p>It commits {@code elect} only after the database has confirmed the claim. A new manager asks again.
- *
- * <p>A sale leaves an obligation in the ring's state to write the result. An unsold, lapsed or released item leaves one
- * to release the claim. A cancelled auction keeps its claim until {@code release}.
- *
- * <p>Every manager repeats open obligations each second. Once the database confirms one, {@code discharge} removes it
- * and the item from the ring's state. Until then a sold item is neither listed nor started.
+ * <ol>
+ *   <li>The manager reads the item's row and commits the ring's claim, which carries the item.
+ *   <li>It claims the item in the database, which allows one claim per item. If the database refuses or the row has
+ *       changed, the auction lapses.
+ *   <li>It commits {@code elect} only after the database has confirmed the claim. A new manager asks again.
+ *   <li>A sale leaves an obligation in the ring's state to write the result. An unsold, lapsed or released item leaves
+ *       one to release the claim. A cancelled auction keeps its claim until {@code release}.
+ *   <li>Every manager repeats open obligations each second. Once the database confirms one, {@code discharge} removes
+ *       it and the item from the ring's state. Until then a sold item is neither listed nor started.
+ * </ol>
  */
 public final class ExternalCatalogue implements Catalogue {
     /** The manager checks the database, and retries what it owes it, this often. */

@@ -7,9 +7,8 @@ import org.gavel.protocol.host.Store;
 /**
  * Ends this node's part in its groups, until the next process takes it up (protocol.md sections 7 and 8).
  *
- * <p>A rollback can also show without a contradicting entry.
- *
- * <p>A node of an event starts over if it learns that the ring has confirmed its own incarnation dead.
+ * <p>A node starts over when it meets a contradicting entry. A rollback can also show without one. A node of an event
+ * starts over if it learns that the ring has confirmed its own incarnation dead.
  *
  * <p>It also does so if it has no manager, and a working one keeps turning it away with an older view
  * ({@code LostHistory}).

@@ -20,14 +20,14 @@ import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.Message;
 
 /**
- * Staffs a hosted event (protocol.md section 8). The event's profile decides who votes, in the ring and in every sale,
- * so silence changes nothing. A node leaves the sales first, then the ring, and then the profile.
+ * Staffs a hosted event (rules.md). The event's profile decides who votes, in the ring and in every sale, so silence
+ * changes nothing. A node leaves the sales first, then the ring, and then the profile.
  *
- * <p>Silence changes no configuration. Tokens skip the node, and the manager withdraws its web address. Members send
- * failure notices directly. {@code status} calls a node missing only after a crash or three missed heartbeats.
+ * <p>Tokens skip a silent node, and the manager withdraws its web address. Members send failure notices directly.
+ * {@code status} calls a node missing only after a crash or three missed heartbeats.
  *
- * <p>A joining computer lists itself. The manager admits only listed nodes ({@code EventStaffing}), and each auctioneer
- * adds them once they have caught up ({@code SaleVoters}).
+ * <p>A joining computer lists itself. The manager admits only listed nodes, and each auctioneer adds them once they
+ * have caught up ({@code SaleVoters}).
  *
  * <p>A new sale has all voters as its voters. One that is off creates its empty replica when it reads the claim. This
  * does not apply to a sale that was restored, continued or recovered, because its log did not begin empty.

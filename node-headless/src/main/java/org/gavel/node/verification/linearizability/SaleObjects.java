@@ -19,37 +19,6 @@ import org.gavel.protocol.identity.Uid;
  *
  * <p>A clerk command for all lots appears in every history. A command whose lot is unknown may have applied to any of
  * them.
- *
- * <p>The terms of a sale have these fields.
- *
- * <p>{@code way} is {@code live}, {@code timed} or {@code silent}.
- *
- * <p>{@code steps} lists the increments for lots that have none of their own. In each element, the increment
- * {@code stepCents} applies from the price {@code fromCents} upwards.
- *
- * <p>{@code rules} selects the version of the sale's rules, by the log format that introduced it. It must be 7, 8, 11
- * or 18. Gavel writes 18, the current version. The default is 7, so that older histories keep their verdicts.
- *
- * <p>A call of {@code lots} has a list that is also called {@code lots}. Each element has the lot's number in
- * {@code lot}, and can have {@code startPriceCents}, {@code incrementCents}, {@code reserveCents}, {@code buyNowCents},
- * {@code fixedPriceCents}, {@code quantity} and {@code seller}.
- *
- * <p>If a clerk's call names only the sale, as {@code begin} does above, its answer gives the affected lot in
- * {@code lot}. In the result of a lot with a fixed price, {@code bids} is the number of units sold.
- *
- * <p>After a {@code block}, each maximum bid of that guest may end at any time, because the auction learns of the block
- * with a delay.
- *
- * <p>On a lot with a fixed price, only {@code seq} is checked after an {@code undo} for a paddle above 500. Such a
- * paddle belongs to a client, and the history does not say to which, so the checker cannot tell which purchase was
- * undone.
- *
- * <p>A lot with an {@code invoke} of {@code amend} is skipped entirely. Gavel's clients write that line when a voided
- * or transferred purchase or a merged bill affects the lot, because the history does not contain these changes to the
- * ledger.
- *
- * <p>A lot is also skipped if its prices may have been worked out again: by {@code remove-bids}, by an {@code undo} for
- * a paddle on a lot with bids, or by an {@code undo} after a new list and a {@code restore}.
  */
 final class SaleObjects {
     /** The ID prefix of a bidder in the room, who has a paddle but no client. The paddle number fills the low bits. */

@@ -3,7 +3,7 @@ package org.gavel.protocol.client.requests;
 import java.util.List;
 
 /**
- * The argument of a {@code backup} request, which goes to the leader of one group (protocol.md section 8).
+ * The argument of a {@code backup} request, which goes to the leader of one group (rules.md).
  *
  * @param copy the request ID under which the group's state was frozen, for a {@link Action#PIECE}
  * @param offset the first byte of the piece

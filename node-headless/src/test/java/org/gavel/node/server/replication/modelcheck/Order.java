@@ -5,7 +5,7 @@ package org.gavel.node.server.replication.modelcheck;
  * sending to it, over a link that is not empty it only adds behind what comes first anyhow; or by what the world says ({@link #touched}). It sends to those whom the world names and answers whom
  * it hears ({@link Ensemble#maySendTo} checks that).
  *
- * <p>In elections without lost, reordered or repeated messages or early timers, it leaves out each token's hop count
+ * <p>In elections without lost, reordered or repeated messages or early timers, the checker leaves out each token's hop count
  * and initiator, which decide nothing there, and delivers a surviving node's acknowledgements at once. {@code
  * -Dworlds.ask=true} turns that off.
  *
