@@ -34,15 +34,13 @@ public final class SecondProcess {
     /** The process exits anyway if JavaFX has not shut down within this time. */
     private static final long END_MS = 5_000;
     /**
-     * From this Java version on, JavaFX's native access causes warnings unless it is permitted. A later version may not
-     * recognise the second permission.
+     * From this Java version on, JavaFX's use of {@code Unsafe} causes warnings unless it is permitted. A later version
+     * may not recognise the permission.
      */
     private static final int WARNS_SINCE = 23;
 
-    private static final List<String> PERMISSIONS = List.of(
-            "-XX:+IgnoreUnrecognizedVMOptions",
-            "--enable-native-access=ALL-UNNAMED",
-            "--sun-misc-unsafe-memory-access=allow");
+    private static final List<String> PERMISSIONS =
+            List.of("-XX:+IgnoreUnrecognizedVMOptions", "--sun-misc-unsafe-memory-access=allow");
 
     private SecondProcess() {}
 

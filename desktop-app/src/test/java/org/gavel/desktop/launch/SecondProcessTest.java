@@ -16,7 +16,9 @@ class SecondProcessTest {
 
     @Test
     void shouldLimitTheHeapUnlessTheUserHas() {
-        assertThat(flags(List.of("-Dx=y"), 17)).startsWith("-Dx=y").containsAll(JvmFlags.WINDOW);
+        assertThat(flags(List.of("-Dx=y"), 17))
+                .containsSubsequence("-Dx=y", JvmFlags.WINDOW.get(0))
+                .containsAll(JvmFlags.WINDOW);
         assertThat(flags(List.of("-Xmx1g"), 17)).contains("-Xmx1g").doesNotContain("-Xmx208m");
     }
 
@@ -39,8 +41,8 @@ class SecondProcessTest {
     }
 
     @Test
-    void shouldPermitNativeAccessOnNewerJava() {
-        assertThat(flags(List.of(), 21)).noneMatch(flag -> flag.startsWith("--"));
+    void shouldPermitWhatJavaFxNeedsOnNewerJava() {
+        assertThat(flags(List.of(), 21)).noneMatch(flag -> flag.contains("unsafe") || flag.contains("Unrecognized"));
         assertThat(flags(List.of(), 25))
                 .contains("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
     }

@@ -32,10 +32,7 @@ public final class JvmFlags {
     public static final List<String> NODE =
             List.of("-Xms64m", "-XX:MaxNewSize=20m", "-XX:+UseSerialGC", "-XX:MetaspaceSize=96m", NO_COUNTERS);
 
-    /**
-     * For an event's background service. It does little, and nobody waits for it during a collection. It calls Windows
-     * to stay awake, and the permission in the jar's manifest counts only with {@code -jar}.
-     */
+    /** For an event's background service. It does little, and nobody waits for it during a collection. */
     public static final List<String> EVENT_SERVICE = List.of(
             "-Xms12m",
             "-XX:MaxNewSize=2m",
@@ -43,8 +40,7 @@ public final class JvmFlags {
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-XX:CompileThresholdScaling=10",
-            NO_COUNTERS,
-            "--enable-native-access=ALL-UNNAMED");
+            NO_COUNTERS);
 
     /**
      * For an event's node, which shares a laptop with the window. Its heap grows with the event's size, and then has

@@ -23,6 +23,11 @@ import org.gavel.protocol.web.Computer;
 public record JvmLauncher(String classPath, String mainClass, List<String> flags) {
     public static final String MAIN_CLASS = "org.gavel.node.cli.GavelNode";
 
+    /**
+     * Without this, Java 24 and later warn about JavaFX, and about JNA on Windows. The same permission in the jar's
+     * manifest counts only with {@code -jar}.
+     */
+    private static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
     /** This property says that a launcher has encoded the arguments. */
     private static final String ENCODED = "gavel.encodedArguments";
     /** This property holds the {@link #flags} of {@link #current}, one on each line, encoded. */
@@ -61,9 +66,14 @@ public record JvmLauncher(String classPath, String mainClass, List<String> flags
         return Path.of(System.getProperty("java.home"), "bin", name).toString();
     }
 
-    /** Returns the command line with exactly these further options and arguments. */
+    /** Returns the command line with these further options and arguments. */
     public List<String> command(List<String> furtherFlags, List<String> arguments) {
-        return Stream.of(List.of(java()), flags, furtherFlags, List.of("-cp", classPath, mainClass), arguments)
+        return Stream.of(
+                        List.of(java(), NATIVE_ACCESS),
+                        flags,
+                        furtherFlags,
+                        List.of("-cp", classPath, mainClass),
+                        arguments)
                 .flatMap(List::stream)
                 .toList();
     }

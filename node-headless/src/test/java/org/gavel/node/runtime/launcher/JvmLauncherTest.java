@@ -83,9 +83,9 @@ class JvmLauncherTest {
 
     @Test
     void shouldAllowNativeAccessWithoutTheJarsManifest() {
-        assertThat(JvmLauncher.current()
-                        .process(JvmFlags.EVENT_SERVICE, List.of())
-                        .command())
-                .contains("--enable-native-access=ALL-UNNAMED");
+        for (List<String> kind : List.of(JvmFlags.NODE, JvmFlags.EVENT_SERVICE, JvmFlags.WINDOW, List.<String>of())) {
+            assertThat(JvmLauncher.current().process(kind, List.of()).command())
+                    .containsSubsequence("--enable-native-access=ALL-UNNAMED", "-cp");
+        }
     }
 }
