@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.table.Row;
+import org.gavel.protocol.auction.SaleWord;
 
 /**
  * Gives the columns of a table their meanings. The user's choices come first. Every other pair of column and meaning
@@ -569,6 +570,7 @@ final class Columns {
 
     /** A list without paddles is complete, because its guests can be numbered. */
     private void completeGuests() {
+        settlePaddles();
         if (has(Meaning.LAST_NAME)
                 && !has(Meaning.NAME)
                 && assigned.get(Meaning.LAST_NAME).says(TURKISH_LAST_NAME)) {
@@ -589,6 +591,24 @@ final class Columns {
             if (has(meaning) && !isChosen(meaning)) {
                 addFurtherContacts(meaning);
             }
+        }
+    }
+
+    /**
+     * Leaves out a column that has IDs such as 'INV-001' and not a single paddle, so that the guests can be numbered.
+     */
+    private void settlePaddles() {
+        Column column = assigned.get(Meaning.PADDLE);
+        if (column != null
+                && !isChosen(Meaning.PADDLE)
+                && !column.content().isEmpty()
+                && rows.stream()
+                        .map(row -> in(row, Meaning.PADDLE))
+                        .allMatch(cell ->
+                                Findings.isReadable(cell) && GuestRows.paddle(TableHeader.oneLine(cell.text())) == 0)) {
+            assigned.remove(Meaning.PADDLE);
+            notes.add("'" + column.label() + "' was left out, because a paddle is a number from 1 to "
+                    + SaleWord.PADDLE_MAX);
         }
     }
 

@@ -22,6 +22,7 @@ final class GuestRows {
     private final Map<Integer, Guest> guests = new LinkedHashMap<>();
     private final List<Guest> unnumbered = new ArrayList<>();
     private final ContactCells contacts;
+    private boolean numberingAdvised;
 
     GuestRows(Columns columns) {
         this.columns = columns;
@@ -67,13 +68,15 @@ final class GuestRows {
             addUnnumbered(row, name);
             return;
         }
-        Matcher digits = PADDLE.matcher(paddle);
-        int number = digits.matches() ? Integer.parseInt(digits.group(1)) : 0;
-        if (number < 1 || number > SaleWord.PADDLE_MAX) {
-            findings.mistake(
-                    row,
-                    Meaning.PADDLE,
-                    "'" + paddle + "' is not a paddle; use a number from 1 to " + SaleWord.PADDLE_MAX);
+        int number = paddle(paddle);
+        if (number == 0) {
+            String remedy = "'" + paddle + "' is not a paddle; use a number from 1 to " + SaleWord.PADDLE_MAX;
+            if (!numberingAdvised) {
+                remedy += ", or give all guests free paddles with " + columns.option(Meaning.PADDLE, Meaning.IGNORE)
+                        + " --number-guests";
+            }
+            numberingAdvised = true;
+            findings.mistake(row, Meaning.PADDLE, remedy);
             return;
         }
         try {
@@ -89,6 +92,13 @@ final class GuestRows {
         } catch (IllegalArgumentException e) {
             findings.mistake(row, columns.has(Meaning.NAME) ? Meaning.NAME : Meaning.LAST_NAME, e.getMessage());
         }
+    }
+
+    /** Returns the paddle that a cell's text names, or 0 if it names none. */
+    static int paddle(String text) {
+        Matcher digits = PADDLE.matcher(text);
+        int number = digits.matches() ? Integer.parseInt(digits.group(1)) : 0;
+        return number <= SaleWord.PADDLE_MAX ? number : 0;
     }
 
     private void addUnnumbered(Row row, String name) {

@@ -214,6 +214,27 @@ class GuestsCommandTest {
         assertThat(terminal.run("guests --import @guests.csv --number-guests")).contains("already have their names");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"ID", "No", "Bidder ID"})
+    void shouldNumberAListWhoseIdsAreNoPaddles(String header) throws IOException {
+        Files.writeString(folder.resolve("guests.csv"), header + ",Name\nINV-001,Cy Roth\nINV-002,Di Voss\n");
+
+        assertThat(terminal.run(2, "guests --import @guests.csv"))
+                .contains("'" + header + "' was left out", "--number-guests");
+        terminal.run("guests --import @guests.csv --number-guests");
+        assertThat(terminal.run("guests")).containsPattern("1 +Cy Roth").containsPattern("2 +Di Voss");
+    }
+
+    @Test
+    void shouldNameTheOptionsThatNumberAListInWhichOnlySomeIdsArePaddles() throws IOException {
+        Files.writeString(folder.resolve("guests.csv"), "ID,Name\nINV-001,Cy Roth\n17,Di Voss\nINV-003,Ed Lund\n");
+
+        assertThat(terminal.run(2, "guests --import @guests.csv --number-guests"))
+                .containsOnlyOnce("--column \"ID=ignore\" --number-guests");
+        terminal.run("guests --import @guests.csv --column ID=ignore --number-guests");
+        assertThat(terminal.run("guests")).containsPattern("2 +Di Voss");
+    }
+
     @Test
     void shouldOfferAPersonToNumberTheGuests() throws IOException {
         Files.writeString(folder.resolve("guests.csv"), "Name\nCy Roth\n");
