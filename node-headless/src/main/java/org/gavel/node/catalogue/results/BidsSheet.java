@@ -2,6 +2,7 @@ package org.gavel.node.catalogue.results;
 
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -38,9 +39,10 @@ public record BidsSheet(List<List<Object>> rows) {
             "how",
             "struck",
             "reason",
-            "in sale");
+            "in sale",
+            "time zone");
 
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT);
+    private static final DateTimeFormatter ZONE = DateTimeFormatter.ofPattern("VV '(UTC'xxx')'", Locale.ROOT);
     /** The results must be saved even if the cluster has stopped answering. */
     private static final long READING_MS_MAX = 30_000;
 
@@ -78,9 +80,15 @@ public record BidsSheet(List<List<Object>> rows) {
                 .toList();
     }
 
-    /** Writes a time as all sheets do, in this computer's zone. */
-    static String time(long atMs) {
-        return TIME.format(Instant.ofEpochMilli(atMs).atZone(ZoneId.systemDefault()));
+    /** Returns a time for any sheet, in this computer's zone. A spreadsheet would round a fraction of a second up. */
+    static LocalDateTime time(long atMs) {
+        return LocalDateTime.ofInstant(Instant.ofEpochMilli(atMs), ZoneId.systemDefault())
+                .withNano(0);
+    }
+
+    /** Names the zone of a {@link #time}, which a date cell cannot hold. The clocks may change during an event. */
+    static String zone(long atMs) {
+        return ZONE.format(Instant.ofEpochMilli(atMs).atZone(ZoneId.systemDefault()));
     }
 
     private static List<Object> gap(SaleResult sale, String sentence) {
@@ -101,6 +109,7 @@ public record BidsSheet(List<List<Object>> rows) {
                 HistoryWords.how(line),
                 line.struck() ? "yes" : null,
                 HistoryWords.why(line, cents -> Amount.format(cents, sale.currency())),
-                sale.title());
+                sale.title(),
+                line.atMs().isEmpty() ? null : zone(line.atMs().getAsLong()));
     }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -29,7 +30,7 @@ import org.gavel.protocol.web.GuestContacts;
 
 /**
  * Exports results as a workbook, or as CSV in the regional format that the local spreadsheet program expects. A cell is
- * a string, an {@link Amount}, a count or null.
+ * a string, an {@link Amount}, a count, a time or null.
  */
 public final class ResultsFile {
     static final String APPLICATION = "Gavel";
@@ -56,11 +57,14 @@ public final class ResultsFile {
 
     private static final List<String> TOTALS = List.of("total", "amount", "currency");
 
-    private static final List<String> PAYMENTS = List.of("entry", "time", "bidder", "method", "amount", "currency");
+    private static final List<String> PAYMENTS =
+            List.of("entry", "time", "bidder", "method", "amount", "currency", "time zone");
 
     /** The workbook has more columns than the CSV file, whose header programs rely on. */
     private static final List<String> ITEMS =
             Stream.concat(HEADERS.stream(), Stream.of("category", "sale title")).toList();
+
+    private static final String TIME_FORMAT = "yyyy-mm-dd hh:mm:ss";
 
     private ResultsFile() {}
 
@@ -159,7 +163,8 @@ public final class ResultsFile {
                 bill.guest().label(),
                 paid.method().word(),
                 new Amount(paid.cents(), bill.currency()),
-                bill.currency());
+                bill.currency(),
+                BidsSheet.zone(paid.atMs()));
     }
 
     private static List<Object> item(ResultRow row, String seller) {
@@ -265,6 +270,10 @@ public final class ResultsFile {
                     sheet.style(row, column)
                             .format(isWhole(amount) ? "#,##0" : "#,##0.00")
                             .set();
+                } else if (cell instanceof LocalDateTime time) {
+                    sheet.value(row, column, time);
+                    sheet.style(row, column).format(TIME_FORMAT).set();
+                    sheet.width(column, TIME_FORMAT.length() + 2); // A date that does not fit is shown as ###.
                 } else if (cell instanceof Number count) {
                     sheet.value(row, column, count);
                 } else if (cell != null) {

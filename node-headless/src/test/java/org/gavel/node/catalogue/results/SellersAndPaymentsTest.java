@@ -4,15 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.ZoneId;
-import java.time.ZonedDateTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.TimeZone;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.ReadingOptions;
+import org.dhatim.fastexcel.reader.Row;
 import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
@@ -97,23 +99,50 @@ class SellersAndPaymentsTest {
                     .containsExactly("seller|category", "Ida (7)|İçecek", "paddle 8|İçecek", "paddle 8|");
             assertThat(cells(saved, "Items", 8, 13)).startsWith("sale|sale title", "fair-1|Fair");
             assertThat(cells(saved, "Sellers", 0, 1)).containsExactly("seller|sold", "Ida (7)|1", "paddle 8|2");
-            assertThat(cells(saved, "Payments", 1, 2, 3, 4))
-                    .containsExactly(
-                            "time|bidder|method|amount",
-                            "2026-03-14 21:01:00|Ida (7)|card|20.00",
-                            "2026-03-14 21:02:00|Ida (7)|cash|-5.00");
+            assertThat(cells(saved, "Payments", 2, 3, 4))
+                    .containsExactly("bidder|method|amount", "Ida (7)|card|20.00", "Ida (7)|cash|-5.00");
+        }
+    }
+
+    /** The clocks go back in that night, so only the zone tells the two payments apart. */
+    @Test
+    void shouldSaveTimesAsDatesWithTheirZone(@TempDir Path folder) throws IOException {
+        Ledger ledger = Ledger.of(
+                List.of(SaleResults.of(sale(lot("1", "7", "Tea")))),
+                List.of(
+                        payment(1, PaymentMethod.CARD, 5_00, Instant.parse("2026-10-25T00:30:07.900Z")),
+                        payment(2, PaymentMethod.CARD, 5_00, Instant.parse("2026-10-25T01:30:07Z"))));
+        Path file = folder.resolve("results.xlsx");
+        TimeZone usual = TimeZone.getDefault();
+        TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
+        try {
+            ResultsFile.write(file, ledger, Locale.US);
+        } finally {
+            TimeZone.setDefault(usual);
+        }
+
+        try (ReadableWorkbook saved = new ReadableWorkbook(file.toFile(), new ReadingOptions(true, false))) {
+            List<Row> rows = saved.findSheet("Payments").orElseThrow().read();
+            assertThat(rows.get(0).getCellText(1)).isEqualTo("time");
+            for (Row row : rows.subList(1, 3)) {
+                assertThat(row.getCell(1).asDate()).isEqualTo("2026-10-25T02:30:07");
+                assertThat(row.getCell(1).getDataFormatString()).isEqualTo("yyyy-mm-dd hh:mm:ss");
+            }
+            assertThat(cells(saved, "Payments", 6))
+                    .containsExactly("time zone", "Europe/Berlin (UTC+02:00)", "Europe/Berlin (UTC+01:00)");
         }
     }
 
     private static LedgerEntry payment(int number, PaymentMethod method, long cents) {
-        long atMs = ZonedDateTime.of(2026, 3, 14, 21, number, 0, 0, ZoneId.systemDefault())
-                .toInstant()
-                .toEpochMilli();
+        return payment(number, method, cents, Instant.EPOCH);
+    }
+
+    private static LedgerEntry payment(int number, PaymentMethod method, long cents, Instant at) {
         return new LedgerEntry(
                 number,
                 new Uid(1),
                 "Clara",
-                atMs,
+                at.toEpochMilli(),
                 "",
                 new Change.Payment(IDA, method, List.of(new Amount(cents, "€")), number - 1));
     }

@@ -8,9 +8,13 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.ZipFile;
+import org.dhatim.fastexcel.reader.CellType;
+import org.dhatim.fastexcel.reader.ReadableWorkbook;
+import org.dhatim.fastexcel.reader.Row;
 import org.gavel.node.cli.Program;
 import org.gavel.node.cli.SimulatedHouse;
 import org.gavel.node.cli.command.CommandContext;
@@ -234,6 +238,13 @@ class HistoryCommandsTest {
             assertThat(zip.getInputStream(zip.getEntry("xl/sharedStrings.xml")))
                     .asString(StandardCharsets.UTF_8)
                     .contains("Guest1 (1)", "struck");
+        }
+        try (ReadableWorkbook saved = new ReadableWorkbook(file.toFile())) {
+            List<Row> bids = saved.findSheet("Bids").orElseThrow().read();
+            assertThat(bids.get(1).getCell(3).getType()).isEqualTo(CellType.NUMBER);
+            assertThat(bids.get(0).getCellText(12)).isEqualTo("time zone");
+            assertThat(bids.get(1).getCellText(12))
+                    .startsWith(ZoneId.systemDefault().getId());
         }
     }
 }
