@@ -13,6 +13,7 @@ import java.util.Optional;
 import org.gavel.node.runtime.NodeProblem;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.host.udp.BindAddress;
+import org.gavel.protocol.host.udp.Wsl;
 import org.gavel.protocol.web.Computer;
 
 /** Finds what on this computer keeps an event from running well. */
@@ -89,6 +90,8 @@ public final class LocalChecks {
                         it -> it.phase() == ServiceState.Phase.NOT_ADMITTED && it.problem() != NodeProblem.CANNOT_SEND)
                 .isPresent()) {
             problems.add(notAdmitted());
+        } else if (Wsl.isCutOff() && !folder.bind().equals(EventNetwork.LOOPBACK)) {
+            problems.add(Wsl.ADVICE);
         }
         if (folder.runsEarlierVersion()) {
             problems.add(EARLIER_VERSION);
@@ -127,6 +130,9 @@ public final class LocalChecks {
     }
 
     static String notAdmitted() {
+        if (Wsl.isCutOff()) {
+            return "The event has not admitted this computer. " + Wsl.ADVICE;
+        }
         return "The event has not admitted this computer yet. If the event is paused, end the pause first, as the list"
                 + " of its computers advises. Otherwise "
                 + Firewalls.advice(Computer.Platform.current(), "this computer") + ".";

@@ -2,6 +2,7 @@ package org.gavel.node.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.gavel.node.cli.options.Settings;
 import org.gavel.node.cli.sale.SellCommand;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.runtime.NodeProblem;
+import org.gavel.protocol.host.udp.Wsl;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Phrase;
@@ -198,6 +200,24 @@ class SavedEventsTest {
         restored.deleteCopies();
 
         assertThat(LocalChecks.problems(original)).doesNotContain(LocalChecks.OTHER_VERSION);
+    }
+
+    @Test
+    void shouldNameWslIfItCutsTheEventOff() throws IOException {
+        EventFolder folder = save("fair-abcd", "Fair");
+        String kernel = System.setProperty("os.version", "6.6.87.2-microsoft-standard-WSL2");
+        try (FileChannel service = folder.openLock()) {
+            assumeThat(Path.of("/sys/class/net/loopback0")).doesNotExist();
+            service.lock();
+            folder.report(new ServiceState(ServiceState.Phase.RUNNING, "lan", true, NodeProblem.NONE, false));
+            assertThat(LocalChecks.problems(folder)).contains(Wsl.ADVICE);
+            assertThat(LocalChecks.notAdmitted()).contains(Wsl.ADVICE).doesNotContain("firewall");
+
+            System.setProperty("os.version", "4.4.0-19041-Microsoft");
+            assertThat(LocalChecks.problems(folder)).doesNotContain(Wsl.ADVICE);
+        } finally {
+            System.setProperty("os.version", kernel);
+        }
     }
 
     @Test

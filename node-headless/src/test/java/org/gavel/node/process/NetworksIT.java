@@ -41,6 +41,29 @@ class NetworksIT {
         }
     }
 
+    /** WSL 2 shows in the kernel's version, and its mirrored mode in an interface that has no address. */
+    @Test
+    void shouldNameWslAsTheCauseUnlessItMirrorsTheNetwork() throws Exception {
+        List<String> wsl = List.of("-Dos.version=6.6.87.2-microsoft-standard-WSL2");
+        String status = "status --bind lan --timeout 1s";
+        try (VirtualLan lan = VirtualLan.orSkip(home)) {
+            lan.machine(1, "172.20.0.2");
+            for (String command : List.of(status, "clusters --bind lan")) {
+                assertThat(lan.start(1, wsl, command).ended().err())
+                        .contains("WSL 2", "Java for Windows")
+                        .doesNotContain("firewall");
+            }
+            VirtualLan.Running node = lan.start(1, wsl, "node --bind lan --no-data --cluster other");
+            Polling.until("the node warns", () -> node.output().contains("WSL 2"));
+            assertThat(lan.start(1, wsl, "status --timeout 1s").ended().err()).doesNotContain("WSL");
+
+            lan.ip(1, "link add loopback0 type veth peer name nowhere");
+            assertThat(lan.start(1, wsl, status).ended().err())
+                    .contains("firewall")
+                    .doesNotContain("WSL");
+        }
+    }
+
     @Tag("release")
     @Test
     void shouldSellAcrossFirewallsAndFollowWhoMoves() throws Exception {

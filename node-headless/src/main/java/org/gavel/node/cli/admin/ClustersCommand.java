@@ -13,6 +13,7 @@ import org.gavel.node.cli.output.TerminalColumns;
 import org.gavel.node.client.ClusterSearch;
 import org.gavel.protocol.client.NoClusterException;
 import org.gavel.protocol.host.udp.BindAddress;
+import org.gavel.protocol.host.udp.Wsl;
 import org.gavel.protocol.wire.ClusterListing;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,10 +46,7 @@ public final class ClustersCommand implements Callable<Integer> {
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
         }
         if (found.isEmpty()) {
-            throw new NoClusterException("no cluster answered on port " + where.port()
-                    + (networks.get(0).isLoopback()
-                            ? " of this machine; use --bind lan to search the network"
-                            : "; if a firewall or the network drops broadcasts, name a machine with --peer HOST"));
+            throw new NoClusterException("no cluster answered on port " + where.port() + advice(networks.get(0)));
         }
         if (json) {
             found.forEach(cluster -> context.lines().out(ClientCommand.GSON.toJson(cluster)));
@@ -56,6 +54,15 @@ public final class ClustersCommand implements Callable<Integer> {
             print(found);
         }
         return ExitCode.DONE;
+    }
+
+    private static String advice(BindAddress searched) {
+        if (searched.isLoopback()) {
+            return " of this machine; use --bind lan to search the network";
+        }
+        return Wsl.isCutOff()
+                ? ". " + Wsl.ADVICE
+                : "; if a firewall or the network drops broadcasts, name a machine with --peer HOST";
     }
 
     private void print(List<ClusterListing> found) {

@@ -30,6 +30,7 @@ import org.gavel.node.runtime.supervisor.RepeatedCommand;
 import org.gavel.node.runtime.supervisor.RestartPolicy;
 import org.gavel.node.text.BoundedCommand;
 import org.gavel.protocol.host.udp.BindAddress;
+import org.gavel.protocol.host.udp.Wsl;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Names;
@@ -225,6 +226,9 @@ public final class NodeCommand extends BoundedCommand {
         BindAddress bind = Surroundings.bind(cluster);
         if (!bind.choice().isEmpty()) {
             context.lines().err(bind.choice());
+        }
+        if (!bind.isLoopback() && Wsl.isCutOff()) {
+            context.lines().err(Wsl.ADVICE);
         }
         // A person or a service's log reads the status lines. A program that starts nodes queries them instead.
         boolean status = context.interactive() || !exitWithParent;

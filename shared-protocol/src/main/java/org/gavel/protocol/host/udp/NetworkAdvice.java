@@ -28,6 +28,9 @@ final class NetworkAdvice {
         }
         String searched = " Gavel searched on the network interface " + bind.card() + " ("
                 + bind.local().getHostAddress() + ")";
+        if (Wsl.isCutOff()) {
+            return searched + (peers.isEmpty() ? "" : " and tried " + peerList) + ". " + Wsl.ADVICE;
+        }
         String ports = "UDP ports " + ports(settings.discoveryPort());
         String choice = bind.choice().isEmpty() ? "" : " " + bind.choice() + ".";
         return choice
