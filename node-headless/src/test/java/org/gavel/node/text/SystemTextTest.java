@@ -11,7 +11,7 @@ import java.util.List;
 import org.gavel.node.cli.GavelNode;
 import org.gavel.node.cli.Program;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,7 +29,7 @@ class SystemTextTest {
     }
 
     @Test
-    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "file names on Windows are not bytes")
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux takes a file name as plain bytes")
     void shouldFindAFileByTheBytesOfItsName() throws IOException {
         Path file = Files.writeString(
                 Files.createDirectories(directory.resolve("K\u00e4se & 100 %")).resolve("L\u00f6s.json"), "x");

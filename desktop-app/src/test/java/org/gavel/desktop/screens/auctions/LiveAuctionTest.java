@@ -38,6 +38,8 @@ import org.gavel.protocol.text.Money;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.testfx.api.FxRobot;
 
 /** A bidder at the window, a rival elsewhere, real nodes between them, and the crash of the one that leads. */
@@ -80,6 +82,7 @@ class LiveAuctionTest {
 
     @Test
     @Timeout(240)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no signal that suspends a process")
     void shouldBidBeOutbidBidAgainAndOutliveTheActive() throws IOException {
         try (LiveWindow opened = LiveWindow.open(NODES); GavelClient rival = rival(opened)) {
             live = opened;

@@ -29,7 +29,7 @@ class CompletionTest {
         String completed = bash(
                 "compopt() { :; }; source " + script
                         + "; try() { COMP_WORDS=(gavel-node \"$@\"); COMP_CWORD=$#; COMP_LINE=\"${COMP_WORDS[*]}\"; COMP_POINT=${#COMP_LINE};"
-                        + " _complete_gavel-node; echo $(printf '%s\\n' \"${COMPREPLY[@]}\" | sort); }; try sta; try bid lamp-1 125 --j; try node --exit; complete -p gavel-node | wc -l");
+                        + " _complete_gavel-node; echo $(printf '%s\\n' \"${COMPREPLY[@]}\" | sort); }; try sta; try bid lamp-1 125 --j; try node --exit; complete -p gavel-node | grep -c gavel-node");
         assertThat(Arrays.asList(completed.split("\n"))).containsExactly("start status", "--json", "", "1");
     }
 

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Does to a folder what the usual commands of an administrator do. */
@@ -80,6 +82,20 @@ public final class FolderTools {
         for (Path file : tree(folder).stream().sorted(Comparator.reverseOrder()).toList()) {
             Files.delete(file);
         }
+    }
+
+    /**
+     * Waits until a new file counts as younger than the last change of this one. That can take a second on macOS, where
+     * Java reports creation times in whole seconds.
+     */
+    public static void awaitYoungerFiles(Path file, Path scratch) throws IOException {
+        long changedUs = ((FileTime) Files.getAttribute(file, "unix:ctime")).to(TimeUnit.MICROSECONDS);
+        long createdUs;
+        do {
+            Path probe = Files.createTempFile(scratch, "probe", null);
+            createdUs = Fingerprint.createdUs(probe);
+            Files.delete(probe);
+        } while (createdUs <= changedUs);
     }
 
     /** Skips the test unless Java reports inodes and creation times for this folder. */

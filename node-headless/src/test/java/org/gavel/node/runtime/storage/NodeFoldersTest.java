@@ -178,6 +178,10 @@ class NodeFoldersTest {
         FolderTools.assumeCreationTimes(home);
         Path data = useDefaultFolder();
         toFormat(format, data);
+        if (format == 1) {
+            // This format has no inodes, so only its age gives a copy away.
+            FolderTools.awaitYoungerFiles(data.resolve(NodeDataDirectory.LOCK), home);
+        }
         FolderTools.copy(data, home.resolve("backup"));
         FolderTools.delete(data);
         FolderTools.copy(home.resolve("backup"), data);
