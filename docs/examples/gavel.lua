@@ -1,5 +1,6 @@
 -- A Wireshark dissector for Gavel. Load it with "wireshark -X lua_script:gavel.lua", or copy it into the personal Lua
--- plugins folder. It recognises Gavel on any UDP port. DatagramHeader and MessageCodec define the layout.
+-- plugins folder. Newer versions ignore it if they run as root. It recognises Gavel on any UDP port. DatagramHeader and
+-- MessageCodec define the layout.
 local gavel = Proto("gavel", "Gavel")
 
 local VERSION = 27

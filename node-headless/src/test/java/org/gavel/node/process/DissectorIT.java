@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -17,6 +19,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("full")
 class DissectorIT {
     private static final Path DISSECTOR = Path.of("../docs/examples/gavel.lua").toAbsolutePath();
+    private static final Pattern FILTER = Pattern.compile("`(gavel\\.type [^`]+)`");
+    private static final String AS_NOBODY = "setpriv --reuid 65534 --regid 65534 --clear-groups --reset-env";
 
     @TempDir
     Path home;
@@ -50,32 +54,7 @@ class DissectorIT {
             recorder.destroy();
             recorder.waitFor();
 
-            ProcessCluster.Ended read = lan.start(
-                            1,
-                            List.of(
-                                    "tshark",
-                                    "-n",
-                                    "-X",
-                                    "lua_script:" + DISSECTOR,
-                                    "-o",
-                                    "udp.try_heuristic_first:true",
-                                    "-r",
-                                    capture,
-                                    "-Y",
-                                    "udp.length > 9",
-                                    "-T",
-                                    "fields",
-                                    "-e",
-                                    "_ws.col.Protocol",
-                                    "-e",
-                                    "_ws.col.Info",
-                                    "-e",
-                                    "gavel.logical_time",
-                                    "-e",
-                                    "_ws.expert.message"))
-                    .ended();
-
-            assertThat(read.exitCode()).as(read.err()).isZero();
+            ProcessCluster.Ended read = read(lan, capture, "udp.length > 9");
             // A starting node tries its own sockets with datagrams of one byte.
             assertThat(read.out().lines())
                     .filteredOn(line -> !line.startsWith("Gavel"))
@@ -88,6 +67,36 @@ class DissectorIT {
                     .as("the logical time")
                     .containsPattern("Elected leader=\\d000 epoch=[2-9]\\s+[1-9]\\d+")
                     .contains("Prepare epoch=", "Append", "Fragment at byte 0", "Encrypted");
+
+            List<String> filters = FILTER.matcher(Files.readString(Path.of("../docs/teacher-guide.md")))
+                    .results()
+                    .map(match -> match.group(1))
+                    .toList();
+            assertThat(filters).isNotEmpty();
+            for (String filter : filters) {
+                assertThat(filter)
+                        .as("newer versions deprecate names without quotes")
+                        .doesNotContainPattern("[{ ][A-Z]");
+                assertThat(read(lan, capture, filter).out()).as(filter).startsWith("Gavel");
+            }
         }
+    }
+
+    /** Runs tshark as the user nobody, because newer versions ignore scripts for root. */
+    private ProcessCluster.Ended read(VirtualLan lan, String capture, String filter) throws Exception {
+        Path script = Files.copy(DISSECTOR, home.resolve("gavel.lua"), StandardCopyOption.REPLACE_EXISTING);
+        for (Path file : List.of(home, script, Path.of(capture))) {
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+        List<String> command = new ArrayList<>(List.of(AS_NOBODY.split(" ")));
+        command.addAll(List.of("tshark", "-n", "-X", "lua_script:" + script, "-o", "udp.try_heuristic_first:true"));
+        command.addAll(List.of("-r", capture, "-Y", filter, "-T", "fields"));
+        for (String field : List.of("_ws.col.Protocol", "_ws.col.Info", "gavel.logical_time", "_ws.expert.message")) {
+            command.addAll(List.of("-e", field));
+        }
+        ProcessCluster.Ended read = lan.start(1, command).ended();
+        assertThat(read.exitCode()).as(read.err()).isZero();
+        assertThat(read.err()).doesNotContain("Running as user");
+        return read;
     }
 }
