@@ -40,7 +40,7 @@
     <gson.version>2.15.0</gson.version>
     <picocli.version>4.7.7</picocli.version>
     <jline.version>4.7.0</jline.version>
-    <slf4j.version>2.0.19</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.10</logback.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <postgresql.version>42.7.15</postgresql.version>
@@ -48,7 +48,7 @@
     <jetty.version>12.1.16</jetty.version>
     <qrcodegen.version>1.8.0</qrcodegen.version>
     <thumbnailator.version>0.4.21</thumbnailator.version>
-    <jna.version>5.17.0</jna.version>
+    <jna.version>5.19.1</jna.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <prometheus.version>1.10.0</prometheus.version>
     <javafx.version>21.0.12</javafx.version>
@@ -59,9 +59,9 @@
     <inter.version>4.1</inter.version>
     <testfx.version>4.0.18</testfx.version>
     <monocle.version>17.0.10</monocle.version>
-    <junit.version>5.14.0</junit.version>
+    <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <archunit.version>1.4.1</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <zxing.version>3.5.4</zxing.version>
     <selenium.version>4.55.0</selenium.version>
     <axe-core.version>4.10.1</axe-core.version>
