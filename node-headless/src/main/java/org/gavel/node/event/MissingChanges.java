@@ -4,7 +4,7 @@ import java.util.Optional;
 import org.gavel.node.server.recovery.Difference;
 import org.gavel.node.server.state.ClusterCommand;
 import org.gavel.node.server.state.command.RingCommand;
-import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.EventStateCommand;
 import org.gavel.node.server.state.event.WebChange;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.HistoryWords;
@@ -56,7 +56,9 @@ final class MissingChanges {
         if (request instanceof ClusterCommand.Erase) {
             return Optional.of("The names were erased.");
         }
-        return request instanceof EventCommand.Web web ? Optional.ofNullable(describe(web.change())) : Optional.empty();
+        return request instanceof EventStateCommand.Web web
+                ? Optional.ofNullable(describe(web.change()))
+                : Optional.empty();
     }
 
     private static String describe(WebChange change) {

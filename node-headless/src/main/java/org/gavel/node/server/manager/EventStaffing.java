@@ -9,7 +9,7 @@ import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
-import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.EventStateCommand;
 import org.gavel.node.server.state.event.WebChange;
 import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.host.BoundedCollections;
@@ -151,13 +151,13 @@ final class EventStaffing implements RingStaffing {
                 .toList();
         if (!retired.isEmpty() && haveSalesMoved()) {
             retiring.addAll(retired);
-            ring.group().propose(new EventCommand.Retire(retired).toBytes(), 0);
+            ring.group().propose(new EventStateCommand.Retire(retired).toBytes(), 0);
         }
         for (NodeRef member : ring.view().nodes()) {
             // Phones must not be sent to a silent computer. It announces its address again when it returns.
             if (ring.isDead(member.uid()) && ring.state().event().web().hasAddress(member.peer())) {
                 WebChange change = new WebChange.Withdraw(member.uid());
-                RingCommand command = new EventCommand.Web(Answers.name(context.randomId()), change);
+                RingCommand command = new EventStateCommand.Web(Answers.name(context.randomId()), change);
                 ring.group().propose(change, command.toBytes(), 0);
             }
         }

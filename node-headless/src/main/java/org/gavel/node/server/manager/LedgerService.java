@@ -12,7 +12,7 @@ import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.node.server.state.directory.Assignment;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.server.state.event.CheckoutDesk;
-import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.EventStateCommand;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -41,7 +41,7 @@ public final class LedgerService {
     /** Appends an entry to the ledger. */
     public void onRecord(NodeRef client, Message.Request request) {
         decide(client, request, (argument, requestId) -> {
-            EventCommand.Enter entry = EventCommand.Enter.read(
+            EventStateCommand.Enter entry = EventStateCommand.Enter.read(
                     argument, requestId, request.client(), context.host().wallClockMs());
             return ring.state().access().people().isOwnedByOther(entry.byName(), access.keyOf(client))
                     ? new ClusterCommand.Refuse(requestId, "your name belongs to someone on another machine")
@@ -52,7 +52,7 @@ public final class LedgerService {
     /** Admits a clerk, or closes or opens the desk. Only the sale's organiser may do the latter. */
     public void onDesk(NodeRef client, Message.Request request) {
         decide(client, request, (argument, requestId) -> {
-            EventCommand.Desk desk = EventCommand.Desk.read(argument, requestId);
+            EventStateCommand.Desk desk = EventStateCommand.Desk.read(argument, requestId);
             Assignment sale = ring.state()
                     .directory()
                     .auction(desk.saleId())
@@ -66,7 +66,7 @@ public final class LedgerService {
                 return desk.clerk().isNobody() ? new ClusterCommand.Refuse(requestId, "say whom to admit") : desk;
             }
             return sale.seller().equals(request.client())
-                    ? new EventCommand.Desk(requestId, desk.saleId(), desk.action(), sale.seller())
+                    ? new EventStateCommand.Desk(requestId, desk.saleId(), desk.action(), sale.seller())
                     : new ClusterCommand.Refuse(
                             requestId, "only the organiser, " + sale.sellerName() + ", can close or open the desk");
         });
@@ -74,7 +74,7 @@ public final class LedgerService {
 
     /** Keeps a paddle that a clerk is about to use from being allotted. */
     public void onReserve(NodeRef client, Message.Request request) {
-        decide(client, request, EventCommand.Reserve::read);
+        decide(client, request, EventStateCommand.Reserve::read);
     }
 
     /** Erases the guests' names. In a cluster with operators, the link layer has already demanded one's signature. */
@@ -94,20 +94,20 @@ public final class LedgerService {
         answers.decide(
                 client,
                 request.requestId(),
-                new EventCommand.Paddle(Answers.name(request.requestId()), request.client()));
+                new EventStateCommand.Paddle(Answers.name(request.requestId()), request.client()));
     }
 
     /** Answers the client that waits for this command, if the command is one of this service's. */
     void onApplied(RingCommand command, RingOutcome outcome) {
-        if (command instanceof EventCommand.Enter enter) {
+        if (command instanceof EventStateCommand.Enter enter) {
             answers.onDecided(enter.requestId());
-        } else if (command instanceof EventCommand.Desk desk) {
+        } else if (command instanceof EventStateCommand.Desk desk) {
             answers.onDecided(desk.requestId());
-        } else if (command instanceof EventCommand.Reserve reserve) {
+        } else if (command instanceof EventStateCommand.Reserve reserve) {
             answers.onDecided(reserve.requestId());
         } else if (command instanceof ClusterCommand.Erase erase) {
             answers.onDecided(erase.requestId());
-        } else if (command instanceof EventCommand.Paddle request) {
+        } else if (command instanceof EventStateCommand.Paddle request) {
             OptionalInt paddle = ring.state().event().paddles().of(request.bidder());
             if (paddle.isPresent()) {
                 answers.onDecided(request.requestId(), ReplyCode.OK, paddleJson(paddle.getAsInt()));
@@ -138,7 +138,7 @@ public final class LedgerService {
         } catch (MalformedException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-        Optional<String> refusal = command instanceof EventCommand.Reserve
+        Optional<String> refusal = command instanceof EventStateCommand.Reserve
                 ? access.refusalToReserve(client, request.client())
                 : access.refusal(client, request.client(), "change the bills");
         answers.decide(

@@ -11,7 +11,7 @@ import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.node.server.state.directory.DirectoryEntry;
-import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.EventStateCommand;
 import org.gavel.node.server.state.event.WebChange;
 import org.gavel.node.server.state.event.WebState;
 import org.gavel.protocol.auction.Item;
@@ -198,7 +198,7 @@ public final class WebService {
 
     /** Answers the client that waits for this command, if it changes the web directory. */
     void onApplied(RingCommand command, RingOutcome outcome) {
-        if (!(command instanceof EventCommand.Web web)) {
+        if (!(command instanceof EventStateCommand.Web web)) {
             return;
         }
         if (!outcome.accepted()) {
@@ -231,7 +231,8 @@ public final class WebService {
     }
 
     private void propose(NodeRef client, Message.Request request, WebChange change) {
-        answers.decide(client, request.requestId(), new EventCommand.Web(Answers.name(request.requestId()), change));
+        answers.decide(
+                client, request.requestId(), new EventStateCommand.Web(Answers.name(request.requestId()), change));
     }
 
     static <T> T read(Message.Request request, JsonFields.Reader<T> reader) {

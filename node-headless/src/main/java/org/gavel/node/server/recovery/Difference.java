@@ -19,7 +19,7 @@ import org.gavel.node.server.state.RingCommands;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
-import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.EventStateCommand;
 import org.gavel.node.server.state.event.KeptPaddles;
 import org.gavel.node.server.state.event.WebChange;
 import org.gavel.protocol.auction.AuctionTerms;
@@ -96,7 +96,7 @@ public final class Difference {
     }
 
     private static boolean hasSameEffect(RingCommand one, RingCommand other) {
-        return one instanceof EventCommand.Web first && other instanceof EventCommand.Web second
+        return one instanceof EventStateCommand.Web first && other instanceof EventStateCommand.Web second
                 ? first.change().equals(second.change())
                 : one instanceof ClusterCommand.Erase && other instanceof ClusterCommand.Erase;
     }
@@ -237,7 +237,8 @@ public final class Difference {
                 .forEach(guest -> {
                     String id = missingId + "/" + guest.paddle();
                     inferred.put(
-                            id, new EventCommand.Web(id, new WebChange.Block(guest.paddle(), true), KeptPaddles.NONE));
+                            id,
+                            new EventStateCommand.Web(id, new WebChange.Block(guest.paddle(), true), KeptPaddles.NONE));
                 });
     }
 

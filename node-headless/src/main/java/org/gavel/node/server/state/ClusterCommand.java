@@ -2,7 +2,7 @@ package org.gavel.node.server.state;
 
 import com.google.gson.JsonObject;
 import org.gavel.node.server.membership.Dissolution;
-import org.gavel.node.server.state.command.ClientCommand;
+import org.gavel.node.server.state.command.RequestedCommand;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.protocol.client.RefusalCode;
@@ -24,7 +24,7 @@ public sealed interface ClusterCommand extends RingCommand {
     }
 
     /** Records the manager's refusal of a request, so that no later manager grants it. */
-    record Refuse(String requestId, String reason, RefusalCode code) implements ClusterCommand, ClientCommand {
+    record Refuse(String requestId, String reason, RefusalCode code) implements ClusterCommand, RequestedCommand {
         public Refuse(String requestId, String reason) {
             this(requestId, reason, RefusalCode.OTHER);
         }
@@ -52,7 +52,7 @@ public sealed interface ClusterCommand extends RingCommand {
      *
      * @param erasure a random ID by which nodes confirm this erasure, and clients notice it
      */
-    record Erase(String requestId, String erasure) implements ClusterCommand, ClientCommand {
+    record Erase(String requestId, String erasure) implements ClusterCommand, RequestedCommand {
         /** Reads the field that a client's request and the log entry share. */
         public static Erase read(JsonFields in, String requestId) throws MalformedException {
             String erasure = in.text("erasure", REQUEST_ID_CHARS_MAX);

@@ -4,7 +4,7 @@ import java.util.List;
 import org.gavel.node.server.state.access.AccessCommand;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.directory.DirectoryCommand;
-import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.EventStateCommand;
 import org.gavel.node.server.state.items.ItemCommand;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -16,7 +16,11 @@ public final class RingCommands {
     }
 
     private static final List<Family> FAMILIES = List.of(
-            DirectoryCommand::read, ItemCommand::read, EventCommand::read, AccessCommand::read, ClusterCommand::read);
+            DirectoryCommand::read,
+            ItemCommand::read,
+            EventStateCommand::read,
+            AccessCommand::read,
+            ClusterCommand::read);
 
     private RingCommands() {}
 

@@ -13,16 +13,16 @@ import org.gavel.node.server.membership.RingMachine;
 import org.gavel.node.server.membership.ViewPayload;
 import org.gavel.node.server.state.access.AccessCommand;
 import org.gavel.node.server.state.access.AccessState;
-import org.gavel.node.server.state.command.ClientCommand;
 import org.gavel.node.server.state.command.RequestAnswers;
+import org.gavel.node.server.state.command.RequestedCommand;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryState;
 import org.gavel.node.server.state.directory.Duties;
 import org.gavel.node.server.state.directory.ResultLimits;
-import org.gavel.node.server.state.event.EventCommand;
 import org.gavel.node.server.state.event.EventState;
+import org.gavel.node.server.state.event.EventStateCommand;
 import org.gavel.node.server.state.items.ItemCommand;
 import org.gavel.node.server.state.items.ItemState;
 import org.gavel.protocol.client.RefusalCode;
@@ -170,7 +170,7 @@ public final class RingState implements RingMachine {
         } catch (MalformedException e) {
             return RingOutcome.rejected(RingOutcome.UNKNOWN, e.getMessage());
         }
-        RingOutcome outcome = command instanceof ClientCommand request && !request.isIdempotent()
+        RingOutcome outcome = command instanceof RequestedCommand request && !request.isIdempotent()
                 ? applyOnce(request)
                 : applyToPart(command);
         directory.afterCommand(command);
@@ -178,7 +178,7 @@ public final class RingState implements RingMachine {
     }
 
     /** A request that comes again gets its auction, or else the answer that it had. */
-    private RingOutcome applyOnce(ClientCommand command) {
+    private RingOutcome applyOnce(RequestedCommand command) {
         String requestId = command.requestId();
         Optional<RingOutcome> earlier = directory
                 .auctionOfRequest(requestId)
@@ -195,13 +195,13 @@ public final class RingState implements RingMachine {
     }
 
     private RingOutcome applyToPart(RingCommand command) {
-        if (dissolved && (command.isUsersData() || command instanceof EventCommand.Web)) {
+        if (dissolved && (command.isUsersData() || command instanceof EventStateCommand.Web)) {
             return RingOutcome.rejected(command.type(), MERGING); // Nobody would ask this ring for it again.
         } else if (command instanceof DirectoryCommand change) {
             return change.applyTo(directory);
         } else if (command instanceof ItemCommand change) {
             return change.applyTo(items);
-        } else if (command instanceof EventCommand change) {
+        } else if (command instanceof EventStateCommand change) {
             return change.applyTo(event);
         } else if (command instanceof AccessCommand change) {
             return change.applyTo(access);

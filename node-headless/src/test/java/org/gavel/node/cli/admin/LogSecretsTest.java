@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.gavel.node.cli.Program;
-import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.EventStateCommand;
 import org.gavel.node.server.state.event.WebChange;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.EndMaximums;
@@ -113,7 +113,7 @@ class LogSecretsTest {
     }
 
     private static byte[] web(WebChange change) {
-        return new EventCommand.Web("request", change).toBytes();
+        return new EventStateCommand.Web("request", change).toBytes();
     }
 
     private void store(Uid client, byte[]... bodies) throws IOException {

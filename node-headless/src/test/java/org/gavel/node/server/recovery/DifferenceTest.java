@@ -15,7 +15,7 @@ import org.gavel.node.server.replication.SnapshotImage;
 import org.gavel.node.server.state.ClusterCommand;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.command.RingCommand;
-import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.EventStateCommand;
 import org.gavel.node.server.state.event.WebChange;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -158,7 +158,7 @@ class DifferenceTest {
 
         assertThat(new Difference(copy, await(clerk.eventSnapshot())).requests().values())
                 .singleElement()
-                .isInstanceOf(EventCommand.Web.class);
+                .isInstanceOf(EventStateCommand.Web.class);
     }
 
     private List<Store.KeptLog> ringAsSnapshot() throws MalformedException {
@@ -192,7 +192,7 @@ class DifferenceTest {
         loseWhatFollowed();
 
         assertThat(missingRequests(ringAsSnapshot()))
-                .map(request -> ((EventCommand.Web) request).change())
+                .map(request -> ((EventStateCommand.Web) request).change())
                 .containsExactly(new WebChange.Block(47, true));
         assertThat(missingRequests(
                         Stream.concat(ringAsSnapshot().stream(), copy.stream()).toList()))

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import org.gavel.node.server.state.command.RequestAnswers;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.node.server.state.event.CheckoutDesk;
-import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.EventStateCommand;
 import org.gavel.node.server.state.event.KeptPaddles;
 import org.gavel.node.server.state.event.LedgerEntries;
 import org.gavel.protocol.identity.Uid;
@@ -30,11 +30,11 @@ class LedgerOfRingTest {
     private final RingState ring = lab.state;
 
     private RingOutcome enter(String requestId, Change change) {
-        return lab.say(new EventCommand.Enter(requestId, CLARA, "clara", 1_000, "", change));
+        return lab.say(new EventStateCommand.Enter(requestId, CLARA, "clara", 1_000, "", change));
     }
 
     private void desk(String requestId, String saleId, CheckoutDesk.Action action, Uid clerk) {
-        assertThat(lab.say(new EventCommand.Desk(requestId, saleId, action, clerk))
+        assertThat(lab.say(new EventStateCommand.Desk(requestId, saleId, action, clerk))
                         .accepted())
                 .isTrue();
     }
@@ -54,9 +54,9 @@ class LedgerOfRingTest {
     void shouldRestoreEverythingFromASnapshot() throws MalformedException {
         enter("r1", new Change.Title("Fair"));
         desk("r2", "evening-1", CheckoutDesk.Action.CLOSE_DESK, CLARA);
-        lab.say(new EventCommand.Paddle("r3", CLARA));
-        lab.say(new EventCommand.Paddle("r4", DORA));
-        lab.say(new EventCommand.Paddle("r5", CLARA));
+        lab.say(new EventStateCommand.Paddle("r3", CLARA));
+        lab.say(new EventStateCommand.Paddle("r4", DORA));
+        lab.say(new EventStateCommand.Paddle("r5", CLARA));
 
         RingState restored = new RingState();
         restored.restore(ring.snapshot());
@@ -114,7 +114,7 @@ class LedgerOfRingTest {
         LedgerEntries entries = new LedgerEntries();
         String refusal = null;
         for (int i = 0; refusal == null; i++) {
-            refusal = entries.append(new EventCommand.Enter("r" + i, CLARA, "clara", 0, "", large))
+            refusal = entries.append(new EventStateCommand.Enter("r" + i, CLARA, "clara", 0, "", large))
                     .orElse(null);
         }
         assertThat(refusal).contains("the ledger is full");
@@ -130,7 +130,7 @@ class LedgerOfRingTest {
         lab.say(ofFormat18.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
         RingState restored = new RingState();
         restored.restore(ring.snapshot());
-        restored.apply(new EventCommand.Paddle("r4", DORA).toBytes());
+        restored.apply(new EventStateCommand.Paddle("r4", DORA).toBytes());
 
         assertThat(restored.event().paddles().of(CLARA)).hasValue(501);
         assertThat(restored.event().paddles().of(DORA)).hasValue(504);
@@ -140,11 +140,11 @@ class LedgerOfRingTest {
     void shouldSkipListedPaddlesOnlyForEntriesThatSaySo() throws MalformedException {
         List<Changes.Listed> list = List.of(new Changes.Listed(501, "Bo"), new Changes.Listed(502, "Cy"));
         enter("r1", Ledger.EMPTY.changes().guestList(list).get(0));
-        byte[] stored = new EventCommand.Paddle("r2", CLARA, KeptPaddles.NONE).toBytes();
+        byte[] stored = new EventStateCommand.Paddle("r2", CLARA, KeptPaddles.NONE).toBytes();
         assertThat(stored).asString(StandardCharsets.UTF_8).doesNotContain("reserveListed");
 
         lab.say(stored);
-        lab.say(new EventCommand.Paddle("r3", DORA));
+        lab.say(new EventStateCommand.Paddle("r3", DORA));
         RingState restored = new RingState();
         restored.restore(ring.snapshot());
 

@@ -7,7 +7,7 @@ import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.server.state.directory.ResultLimits;
-import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.EventStateCommand;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.auction.SaleTerms;
@@ -72,7 +72,7 @@ class ResultLimitsTest {
     private RingOutcome sellOnPaper(String auctionId) {
         Change change = new Change.Correction(
                 new Hammer(auctionId, "lamp", 0, Uid.NOBODY, 0), Bidder.inTheRoom(auctionId, 13, ""), 80_00L);
-        return lab.say(new EventCommand.Enter("r" + ++requests, new Uid(1), "clara", 0, "on paper", change));
+        return lab.say(new EventStateCommand.Enter("r" + ++requests, new Uid(1), "clara", 0, "on paper", change));
     }
 
     @Test

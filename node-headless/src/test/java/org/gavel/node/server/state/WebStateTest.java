@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
-import org.gavel.node.server.state.event.EventCommand;
+import org.gavel.node.server.state.event.EventStateCommand;
 import org.gavel.node.server.state.event.WebChange;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
@@ -35,7 +35,7 @@ class WebStateTest {
     private int requests;
 
     private RingOutcome change(WebChange change) {
-        return lab.say(new EventCommand.Web("r" + requests++, change));
+        return lab.say(new EventStateCommand.Web("r" + requests++, change));
     }
 
     private RingOutcome checkIn(int number, String name) {
@@ -135,7 +135,7 @@ class WebStateTest {
     @Test
     void shouldNotRepeatABlockThatWasLiftedSince() {
         checkIn(1, "Anna");
-        RingCommand block = new EventCommand.Web("block", new WebChange.Block(501, true));
+        RingCommand block = new EventStateCommand.Web("block", new WebChange.Block(501, true));
         lab.say(block);
         change(new WebChange.Block(501, false));
         assertThat(lab.say(block).repeat()).isTrue();
@@ -213,15 +213,15 @@ class WebStateTest {
         setPictures(1, 2, "a".repeat(32));
         announce(RingLab.node(1));
         Change naming = new Change.Naming(List.of(new Change.NewName(new Bidder("", new Uid(1), 501, "Ana"), "Anna")));
-        lab.say(new EventCommand.Enter("name", new Uid(9), "clara", 0, "", naming));
+        lab.say(new EventStateCommand.Enter("name", new Uid(9), "clara", 0, "", naming));
         RingState restored = new RingState();
         restored.restore(ring.snapshot());
 
         List<String> names = new ArrayList<>();
         for (RingCommand next : List.of(
-                new EventCommand.Web(
+                new EventStateCommand.Web(
                         "again", new WebChange.CheckIn(new Uid(2), "Ben", Tokens.hash("guest 1"), GuestContact.NONE)),
-                new EventCommand.Enter("undo", new Uid(9), "clara", 0, "", new Change.Reversal(1)),
+                new EventStateCommand.Enter("undo", new Uid(9), "clara", 0, "", new Change.Reversal(1)),
                 new ClusterCommand.Erase("erase", "e1"))) {
             assertThat(restored.apply(next.toBytes())).isEqualTo(ring.apply(next.toBytes()));
             assertThat(restored.snapshot()).isEqualTo(ring.snapshot());

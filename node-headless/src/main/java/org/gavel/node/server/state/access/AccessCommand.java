@@ -1,7 +1,7 @@
 package org.gavel.node.server.state.access;
 
 import com.google.gson.JsonObject;
-import org.gavel.node.server.state.command.ClientCommand;
+import org.gavel.node.server.state.command.RequestedCommand;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.protocol.wire.Json;
@@ -20,7 +20,7 @@ public sealed interface AccessCommand extends RingCommand {
      * @param isMoved true if the present owner loses the name
      */
     record Name(String requestId, boolean isMachine, boolean isMoved, OwnedNames.Owner owner)
-            implements AccessCommand, ClientCommand {
+            implements AccessCommand, RequestedCommand {
         @Override
         public void addTo(JsonObject json) {
             Json.add(json, "requestId", requestId, "machine", isMachine, "moved", isMoved, "owner", owner.toJson());

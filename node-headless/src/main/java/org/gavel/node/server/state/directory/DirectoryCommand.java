@@ -2,7 +2,7 @@ package org.gavel.node.server.state.directory;
 
 import com.google.gson.JsonObject;
 import java.util.List;
-import org.gavel.node.server.state.command.ClientCommand;
+import org.gavel.node.server.state.command.RequestedCommand;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.protocol.auction.AuctionTerms;
@@ -65,7 +65,7 @@ public sealed interface DirectoryCommand extends RingCommand {
      *     on; false before log format 19
      */
     record Claim(Start start, List<NodeRef> members, List<Acceptor> acceptors, boolean keepsBills)
-            implements DirectoryCommand, ClientCommand {
+            implements DirectoryCommand, RequestedCommand {
         public Claim(Start start, List<NodeRef> members, List<Acceptor> acceptors) {
             this(start, members, acceptors, true);
         }
@@ -228,7 +228,7 @@ public sealed interface DirectoryCommand extends RingCommand {
     }
 
     /** Makes an item available at an operator's request, whatever became of its auction. */
-    record Release(String itemId, String requestId) implements DirectoryCommand, ClientCommand {
+    record Release(String itemId, String requestId) implements DirectoryCommand, RequestedCommand {
         @Override
         public void addTo(JsonObject json) {
             Json.add(json, "itemId", itemId, "requestId", requestId);

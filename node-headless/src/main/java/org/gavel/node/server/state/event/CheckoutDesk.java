@@ -51,7 +51,7 @@ public final class CheckoutDesk {
     }
 
     /** Applies the command, or returns the reason why it cannot be applied. */
-    Optional<String> apply(EventCommand.Desk command) {
+    Optional<String> apply(EventStateCommand.Desk command) {
         String saleId = command.saleId();
         if (command.action() == Action.OPEN_DESK) {
             closed.remove(saleId);

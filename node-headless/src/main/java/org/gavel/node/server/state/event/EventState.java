@@ -85,7 +85,7 @@ public final class EventState {
 
     // ---------------------------------------------------------------- commands
 
-    RingOutcome enter(EventCommand.Enter command) {
+    RingOutcome enter(EventStateCommand.Enter command) {
         Optional<String> refusal = directory.refusal(command.change()).or(() -> ledger.append(command));
         if (refusal.isEmpty()) {
             directory.onLedgerEntry(command.change());
@@ -98,16 +98,16 @@ public final class EventState {
         return RingOutcome.of(command, refusal);
     }
 
-    RingOutcome allot(EventCommand.Paddle command) {
+    RingOutcome allot(EventStateCommand.Paddle command) {
         return RingOutcome.of(command, paddlesFor(command.kept()).allot(command.bidder()));
     }
 
-    RingOutcome reserve(EventCommand.Reserve command) {
+    RingOutcome reserve(EventStateCommand.Reserve command) {
         paddles.reserve(command.paddles());
         return RingOutcome.accepted(command.type());
     }
 
-    RingOutcome retire(EventCommand.Retire command) {
+    RingOutcome retire(EventStateCommand.Retire command) {
         web.retire(command.nodes());
         return RingOutcome.accepted(command.type());
     }
@@ -117,7 +117,7 @@ public final class EventState {
         return paddles;
     }
 
-    RingOutcome changeWeb(EventCommand.Web command) {
+    RingOutcome changeWeb(EventStateCommand.Web command) {
         String currency = currency();
         Optional<String> refusal = web.apply(command.change(), paddlesFor(command.kept()), view.get());
         if (!currency().equals(currency)) {

@@ -100,7 +100,7 @@ public final class LedgerEntries {
     }
 
     /** Appends an entry, or returns the reason why it cannot follow the earlier ones. */
-    public Optional<String> append(EventCommand.Enter command) {
+    public Optional<String> append(EventStateCommand.Enter command) {
         if (totalBytes >= MAX_TOTAL_BYTES) {
             return Optional.of("the ledger is full with " + size() + " entries; start a new cluster for the event");
         }

@@ -3,7 +3,7 @@ package org.gavel.node.server.state.items;
 import com.google.gson.JsonObject;
 import java.util.List;
 import org.gavel.node.catalogue.ItemCatalogue;
-import org.gavel.node.server.state.command.ClientCommand;
+import org.gavel.node.server.state.command.RequestedCommand;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.protocol.auction.AuctionTerms;
@@ -45,7 +45,7 @@ public sealed interface ItemCommand extends RingCommand {
      *
      * @param owner the key of a user who may change only their own items, or an empty string
      */
-    record Stock(String requestId, String owner, ItemChange change) implements ItemCommand, ClientCommand {
+    record Stock(String requestId, String owner, ItemChange change) implements ItemCommand, RequestedCommand {
         @Override
         public void addTo(JsonObject json) {
             Json.add(json, "requestId", requestId, "owner", owner, "change", change.toJson());

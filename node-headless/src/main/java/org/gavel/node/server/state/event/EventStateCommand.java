@@ -2,7 +2,7 @@ package org.gavel.node.server.state.event;
 
 import com.google.gson.JsonObject;
 import java.util.List;
-import org.gavel.node.server.state.command.ClientCommand;
+import org.gavel.node.server.state.command.RequestedCommand;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.protocol.auction.AuctionTerms;
@@ -17,13 +17,13 @@ import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
 /** A command that changes the event's ledger, clerks, paddles, guests, pictures or profile. */
-public sealed interface EventCommand extends RingCommand {
+public sealed interface EventStateCommand extends RingCommand {
     /** Changes the state, or leaves it as it is and returns the reason. */
     RingOutcome applyTo(EventState event);
 
     /** Appends an entry to the ledger, once for each request. */
     record Enter(String requestId, Uid by, String byName, long atMs, String reason, Change change)
-            implements EventCommand, ClientCommand {
+            implements EventStateCommand, RequestedCommand {
         /** Reads the fields that a client's request and the log entry share. */
         public static Enter read(JsonFields in, String requestId, Uid by, long atMs) throws MalformedException {
             return new Enter(
@@ -70,7 +70,7 @@ public sealed interface EventCommand extends RingCommand {
      * @param clerk the client that is admitted, or the organiser who closes or opens the desk
      */
     record Desk(String requestId, String saleId, CheckoutDesk.Action action, Uid clerk)
-            implements EventCommand, ClientCommand {
+            implements EventStateCommand, RequestedCommand {
         /** Reads the fields that a client's request and the log entry share. */
         public static Desk read(JsonFields in, String requestId) throws MalformedException {
             return new Desk(
@@ -103,7 +103,7 @@ public sealed interface EventCommand extends RingCommand {
     /**
      * Keeps paddles for the room, except those that are already allotted. Each is given by the ID that stands for it.
      */
-    record Reserve(String requestId, List<Uid> paddles) implements EventCommand, ClientCommand {
+    record Reserve(String requestId, List<Uid> paddles) implements EventStateCommand, RequestedCommand {
         /** Reads the field that a client's request and the log entry share. */
         public static Reserve read(JsonFields in, String requestId) throws MalformedException {
             List<Uid> paddles = List.copyOf(in.uids("paddles", SaleWord.PADDLE_MAX));
@@ -131,7 +131,7 @@ public sealed interface EventCommand extends RingCommand {
      *
      * @param kept the paddles of the ledger that are first kept for the room
      */
-    record Paddle(String requestId, Uid bidder, KeptPaddles kept) implements EventCommand {
+    record Paddle(String requestId, Uid bidder, KeptPaddles kept) implements EventStateCommand {
         public Paddle(String requestId, Uid bidder) {
             this(requestId, bidder, KeptPaddles.ENTERED);
         }
@@ -149,7 +149,7 @@ public sealed interface EventCommand extends RingCommand {
     }
 
     /** Changes the guests, the web addresses or the pictures. */
-    record Web(String requestId, WebChange change, KeptPaddles kept) implements EventCommand, ClientCommand {
+    record Web(String requestId, WebChange change, KeptPaddles kept) implements EventStateCommand, RequestedCommand {
         /** Creates a command that first keeps the ledger's paddles for the room, as a {@link Paddle} does. */
         public Web(String requestId, WebChange change) {
             this(requestId, change, KeptPaddles.ENTERED);
@@ -180,7 +180,7 @@ public sealed interface EventCommand extends RingCommand {
     }
 
     /** Takes nodes that no group needs any more out of the event's profile, so that their computers stop them. */
-    record Retire(List<Uid> nodes) implements EventCommand {
+    record Retire(List<Uid> nodes) implements EventStateCommand {
         @Override
         public void addTo(JsonObject json) {
             Json.add(json, "nodes", Json.array(nodes, Uid::toString));
@@ -193,7 +193,7 @@ public sealed interface EventCommand extends RingCommand {
     }
 
     /** Reads the command that has this type in the log, or returns null if it is none of these. */
-    static EventCommand read(String type, JsonFields in) throws MalformedException {
+    static EventStateCommand read(String type, JsonFields in) throws MalformedException {
         return switch (type) {
             case "enter" -> Enter.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX), in.uid("by"), in.number("atMs"));
             case "desk" -> Desk.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX));
