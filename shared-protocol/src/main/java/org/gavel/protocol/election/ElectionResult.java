@@ -8,7 +8,9 @@ import org.gavel.protocol.wire.Succession.Effort;
  * What a nominee's token has brought back.
  *
  * @param caller the member that began the winning attempt
+ * @param firstEpoch the epoch of the first attempt that the nominee has counted
  * @param durationMs how long ago any member began the first attempt
  * @param atMs when the token returned, by the nominee's monotonic clock
  */
-public record ElectionResult(ElectionRecord record, Effort effort, Uid caller, long durationMs, long atMs) {}
+public record ElectionResult(
+        ElectionRecord record, Effort effort, Uid caller, long firstEpoch, long durationMs, long atMs) {}

@@ -17,6 +17,8 @@ final class ElectionTally {
     private boolean isRunning;
     private boolean isWhole = true;
     private boolean hadNoQuorum;
+    private long epoch;
+    private long firstEpoch;
     private long beganMs;
     private int sent;
     private int rounds;
@@ -26,7 +28,8 @@ final class ElectionTally {
     }
 
     /** Begins an attempt, which continues the tally of the earlier ones. */
-    void onAttempt() {
+    void onAttempt(long attemptEpoch) {
+        epoch = attemptEpoch;
         if (!isRunning) {
             restart();
         }
@@ -52,6 +55,7 @@ final class ElectionTally {
 
     private void restart() {
         isRunning = true;
+        firstEpoch = epoch;
         beganMs = host.nowMs();
         hadNoQuorum = false;
         sent = 0;
@@ -62,6 +66,10 @@ final class ElectionTally {
     /** Learns that another member began the election so long ago. */
     void onAge(long ageMs) {
         beganMs = Math.min(beganMs, host.nowMs() - ageMs);
+    }
+
+    long firstEpoch() {
+        return firstEpoch;
     }
 
     long ageMs() {

@@ -336,7 +336,7 @@ public final class LcrElection {
         leader = Uid.NOBODY;
         trace.begin(why);
         recorder.begin();
-        recorder.tally().onAttempt();
+        recorder.tally().onAttempt(newEpoch);
         expectResultIn(settings.noResultMs());
     }
 

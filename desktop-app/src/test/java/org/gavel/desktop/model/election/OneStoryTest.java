@@ -222,6 +222,15 @@ class OneStoryTest {
 
         Succession.Phases phases = told.phases();
         assertThat(phases.recoveryMs()).as("%s", told).isEqualTo(won.atMs() - nominated.atMs());
+        if (phases.electionMs() == Succession.UNKNOWN) {
+            assertThat(truth.all(
+                            told.log(),
+                            event -> event.protocol().equals("election") && event.epoch() <= told.formerEpoch()))
+                    .as("only a winner that took part in an earlier election may not know when its own began: %s", told)
+                    .anyMatch(one -> one.event().node().equals(told.leader()));
+            assertThat(told.isWhole()).as("%s", told).isFalse();
+            return;
+        }
         long beganMs = nominated.atMs() - phases.electionMs();
         List<Long> startsMs = truth.all(
                         told.log(),

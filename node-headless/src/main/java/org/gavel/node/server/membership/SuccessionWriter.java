@@ -8,6 +8,7 @@ import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.ElectionCause;
 import org.gavel.protocol.wire.ElectionRecord;
+import org.gavel.protocol.wire.ElectionRecord.Part;
 import org.gavel.protocol.wire.Succession;
 import org.gavel.protocol.wire.Succession.Effort;
 import org.gavel.protocol.wire.Succession.Occasion;
@@ -47,20 +48,23 @@ final class SuccessionWriter {
             return draft;
         }
         long recoveryMs = context.host().nowMs() - nomination.atMs();
-        long ageMs = nomination.durationMs() + recoveryMs;
         ElectionCause collected = nomination.record().cause().after(recoveryMs);
         // Otherwise the tokens speak of a leader whose entries are not in the adopted log.
         boolean isAboutFormer = collected.formerEpoch() == draft.formerEpoch();
+        // A winner that has missed its predecessor has tallied that one's election too, and cannot tell the two apart.
+        boolean spansFormer =
+                collected.formerEpoch() < draft.formerEpoch() && nomination.firstEpoch() <= draft.formerEpoch();
+        long ageMs = recoveryMs + (spansFormer ? 0 : nomination.durationMs());
         ElectionCause cause = isAboutFormer ? collected : ownCause(draft.formerEpoch());
         Uid former = draft.former().isNobody() ? cause.former() : draft.former();
         boolean hasFailed = cause.kind() == ElectionCause.Kind.FAILED && !former.equals(draft.leader());
         long beganMs = nomination.atMs() - nomination.durationMs();
         long silenceMs = predecessor(draft.formerEpoch(), last)
-                .filter(any -> hasFailed)
+                .filter(any -> hasFailed && !spansFormer)
                 .flatMap(LastLeader::lastMessageMs)
                 .map(heardMs -> Math.max(0, beganMs - heardMs))
                 .orElse(Succession.UNKNOWN);
-        Effort effort = nomination.effort();
+        Effort effort = spansFormer ? winningLap() : nomination.effort();
         Occasion occasion = draft.occasion();
         return new Succession(
                 draft.epoch(),
@@ -70,9 +74,17 @@ final class SuccessionWriter {
                 draft.adoptedIndex(),
                 new ElectionRecord(cause, nomination.record().parts()),
                 new Effort(effort.messages(), effort.rounds(), effort.isWhole() && isAboutFormer, effort.hadNoQuorum()),
-                new Phases(silenceMs, nomination.durationMs(), recoveryMs),
+                new Phases(silenceMs, spansFormer ? Succession.UNKNOWN : nomination.durationMs(), recoveryMs),
                 cause.kind() == ElectionCause.Kind.NONE ? ageMs : Math.max(ageMs, cause.ageMs()),
                 new Occasion(nomination.caller(), occasion.confirmedDead(), occasion.isForgetting()));
+    }
+
+    /** Counts only what is certain: each member that took part has sent the winning token. */
+    private Effort winningLap() {
+        ElectionRecord record = nomination.record();
+        int senders = record.members(Part.CANDIDATE).size()
+                + record.members(Part.RELAY).size();
+        return new Effort(Math.min(senders, nomination.effort().messages()), 1, false, false);
     }
 
     private ElectionCause ownCause(long epoch) {
