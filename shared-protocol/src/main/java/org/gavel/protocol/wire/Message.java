@@ -225,14 +225,15 @@ public sealed interface Message {
      *
      * @param earlierEpoch the epoch that the sender had promised before this one
      * @param round that of the last {@link Prepare}
+     * @param lastLeader the leader of {@code lastEpoch} if the sender knows it, only for the record of the election
      */
     record Promise(long epoch, long logId, long lastEpoch, long lastIndex, long commitIndex, long snapshotIndex, long timeMs, boolean doubtful, boolean confirmed,
-            long earlierEpoch, int round, byte[] bytes) implements Carrier {
+            long earlierEpoch, int round, @OrNull Uid lastLeader, byte[] bytes) implements Carrier {
         public Promise(long epoch, long logId, long lastEpoch, long lastIndex, long commitIndex, long snapshotIndex, long timeMs, byte[] bytes) {
-            this(epoch, logId, lastEpoch, lastIndex, commitIndex, snapshotIndex, timeMs, false, false, 0, 0, bytes);
+            this(epoch, logId, lastEpoch, lastIndex, commitIndex, snapshotIndex, timeMs, false, false, 0, 0, null, bytes);
         }
         public Trust trust() { return !doubtful ? Trust.TRUSTED : confirmed ? Trust.CONFIRMED : Trust.DOUBTFUL; }
-        @Override public Promise withBytes(byte[] b) { return new Promise(epoch, logId, lastEpoch, lastIndex, commitIndex, snapshotIndex, timeMs, doubtful, confirmed, earlierEpoch, round, b); }
+        @Override public Promise withBytes(byte[] b) { return new Promise(epoch, logId, lastEpoch, lastIndex, commitIndex, snapshotIndex, timeMs, doubtful, confirmed, earlierEpoch, round, lastLeader, b); }
     }
 
     /** No: a higher epoch is promised, or the asked one no longer accepts. {@code bytes}: the newest committed config entry known, or empty. */

@@ -44,6 +44,9 @@ class OneStoryTest {
     private static final long HOUR_MS = 3_600_000;
     private static final long[] SKEWS_MS = {0, 3, -150, 150, 900, -HOUR_MS, HOUR_MS};
 
+    /** In this seed, a winner has missed the whole epoch of its predecessor. */
+    private static final long MISSED_PREDECESSOR = 108_003_096;
+
     /** Ages lack the time that tokens spend on the network. */
     private static final long NETWORK_MS = 25;
 
@@ -60,7 +63,8 @@ class OneStoryTest {
 
     static LongStream seeds() {
         long first = Long.getLong("gavel.seed", 1);
-        return LongStream.range(first, first + Long.getLong("gavel.seeds", SEEDS));
+        return LongStream.concat(
+                LongStream.range(first, first + Long.getLong("gavel.seeds", SEEDS)), LongStream.of(MISSED_PREDECESSOR));
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -19,6 +19,9 @@ import org.gavel.protocol.wire.Trust;
 final class Acceptance {
     /** Lets this class read and change the node's role. */
     interface Roles {
+        /** Returns the leader of an epoch, or null if this node does not know it. */
+        Uid leaderOf(long epoch);
+
         /** Ends this node's own leadership or candidacy, if it has one. */
         void stepDown(long higherEpoch);
 
@@ -178,6 +181,7 @@ final class Acceptance {
                         trust == Trust.CONFIRMED,
                         earlierEpoch,
                         round,
+                        roles.leaderOf(log.lastEpoch()),
                         EntryBytes.ofConfigurations(replica.configurations().all(), log)));
     }
 

@@ -85,6 +85,7 @@ final class GroupDispatcher {
             case PREPARE -> onPrepare(from, (Message.Prepare) message);
             case PROMISE -> {
                 if (roles.failover() != null) {
+                    roles.successions().onPromise((Message.Promise) message);
                     roles.failover().onPromise(from, (Message.Promise) message);
                 }
             }

@@ -448,6 +448,11 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
         return reachability;
     }
 
+    @Override
+    public Uid leaderOf(long epoch) {
+        return successions.leaderOf(epoch);
+    }
+
     Successions successions() {
         return successions;
     }

@@ -61,6 +61,13 @@ final class Successions {
         candidateSinceMs = host.nowMs();
     }
 
+    /** Learns the predecessor from a voter, because the candidate may have missed that whole epoch. */
+    void onPromise(Message.Promise promise) {
+        if (promise.lastLeader() != null) {
+            leaders.putIfAbsent(promise.lastEpoch(), promise.lastLeader());
+        }
+    }
+
     void onConfirmedDead(Uid node) {
         occasion = new Occasion(Uid.NOBODY, node, occasion.isForgetting());
     }
@@ -103,6 +110,11 @@ final class Successions {
     void onLeader(long epoch, Uid leader) {
         leaders.put(epoch, leader);
         occasion = Occasion.NONE;
+    }
+
+    /** Returns the leader of a recent epoch, or null if this node does not know it. */
+    Uid leaderOf(long epoch) {
+        return leaders.get(epoch);
     }
 
     void onRecord(Uid author, Message.TookOver message) {

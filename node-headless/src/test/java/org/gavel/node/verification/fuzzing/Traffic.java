@@ -120,7 +120,7 @@ final class Traffic {
         MessageCodec codec = new MessageCodec();
         for (Message message : List.of(new Message.Refused("version", "no"), new Message.ProbeReply(7, node.peer()), new Message.Verdict(node, FailureCause.UNACKNOWLEDGED, false, List.of()),
             new Message.Goodbye(node.peer()), new Message.Forgotten(node), new Message.Promise(2, 7, 1, 5, 5, 0, 0, entry), new Message.PromiseRefused(2, 3, entry), new Message.Fetch(2, 4),
-            new Message.Doubtful(2, 7), new Message.Recover(1_000_000_002), new Message.Promise(2, 7, 1, 5, 5, 0, 0, true, true, 1, 1, entry),
+            new Message.Doubtful(2, 7), new Message.Recover(1_000_000_002), new Message.Promise(2, 7, 1, 5, 5, 0, 0, true, true, 1, 1, node.uid(), entry),
                 new Message.LossQuery(7), new Message.LossReply(7, true),
             new Message.PreVote(7, view, 1, 7), new Message.PreVoteReply(7, true, 0, 7),
             new Message.Fetched(2, 4, true, entry), new Message.Fenced(1, 2), new Message.ElectionStale(view, 2), new Message.Mismatch(2, 4, 5), new Message.PromiseRefused(1, 2, entry),
