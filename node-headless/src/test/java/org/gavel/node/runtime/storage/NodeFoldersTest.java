@@ -22,7 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class NodeFoldersTest {
     private static final String HERE = "this machine";
 
-    @TempDir
     Path home;
 
     private NodeFolders folders;
@@ -30,8 +29,13 @@ class NodeFoldersTest {
     private final List<String> notices = new ArrayList<>();
 
     @BeforeEach
-    void ofThisPerson() {
+    void ofThisPerson(@TempDir Path folder) throws IOException {
+        home = onTestedFileSystem(folder);
         folders = new NodeFolders(home.resolve("gavel"));
+    }
+
+    Path onTestedFileSystem(Path folder) throws IOException {
+        return folder;
     }
 
     private NodeDataDirectory.Start start(Uid wanted, String machine, boolean moved) {
