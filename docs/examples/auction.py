@@ -1,8 +1,8 @@
 """A tiny auction, one server and four bidders, that writes a history for check-history.
 
     python3 auction.py mine.jsonl         the server takes one bid at a time
-    python3 auction.py mine.jsonl race    it takes four: two bidders see the same price, and both are told 'accepted'
-    python3 auction.py mine.jsonl lossy   it loses some answers: a bidder repeats an accepted bid, and is told 'rejected'
+    python3 auction.py mine.jsonl race    it takes four: two bidders see the same price, and both get 'accepted'
+    python3 auction.py mine.jsonl lossy   it loses some answers: a bidder repeats an accepted bid, and gets 'rejected'
 """
 import json
 import random

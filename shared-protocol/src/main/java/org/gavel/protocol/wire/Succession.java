@@ -9,7 +9,7 @@ import org.gavel.protocol.identity.Uid;
  * Every reader words this one record, and no decision reads it.
  *
  * <p>Tokens collect the cause, each member's part and the messages that each has sent ({@code ElectionRecorder}). The
- * winner adds one announcement for each member. That lap is still under way, and finishes even if a new view overtakes
+ * winner adds one announcement for each member. That lap is still in flight, and finishes even if a new view overtakes
  * it. The tokens are a lower bound if a member was lost or had another view.
  *
  * <p>The predecessor is the leader of the adopted log's last entry, even if it never served.

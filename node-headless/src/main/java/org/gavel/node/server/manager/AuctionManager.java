@@ -114,7 +114,7 @@ public final class AuctionManager implements ManagerDuties {
         return external.status();
     }
 
-    /** Returns true while a start is under way. */
+    /** Returns true while an auction is being started. */
     public boolean isBusy() {
         return starts.isBusy();
     }

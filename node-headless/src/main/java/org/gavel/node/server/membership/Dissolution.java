@@ -14,7 +14,7 @@ public record Dissolution(String reason) {
 
     private static final int REASON_CHARS_MAX = 1_000;
 
-    /** Other commands are told apart by their first bytes, because they may be large and need not be JSON. */
+    /** The first bytes identify this command, because other commands may be large and need not be JSON. */
     private static final byte[] START = ("{\"type\":\"" + TYPE + "\"").getBytes(StandardCharsets.UTF_8);
 
     public byte[] toBytes() {

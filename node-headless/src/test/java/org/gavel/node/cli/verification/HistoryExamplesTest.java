@@ -79,6 +79,19 @@ class HistoryExamplesTest {
         check("python3", EXAMPLES.resolve("auction.py").toString());
     }
 
+    @Test
+    void shouldFindTheRepeatedBidOfTheAssignment() throws Exception {
+        assumeTrue(hasPython(), "python3 is not installed");
+        String history = folder.resolve("lossy.jsonl").toString();
+        // Chance decides which answers are lost. Here it is those of the accepted bids.
+        String rigged = "import random, runpy, sys; random.random = lambda: not sys._getframe(1).f_locals['accepted'];"
+                + " sys.argv.pop(0); runpy.run_path(sys.argv[0])";
+        run(List.of("python3", "-c", rigged, EXAMPLES.resolve("auction.py").toString(), history, "lossy"));
+        assertThat(program.run("check-history", history))
+                .as(String.join("\n", program.out))
+                .isEqualTo(4);
+    }
+
     private static boolean hasPython() {
         return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .anyMatch(path -> Files.isExecutable(Path.of(path, "python3")));

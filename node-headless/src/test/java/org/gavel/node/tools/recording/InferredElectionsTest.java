@@ -131,7 +131,7 @@ class InferredElectionsTest {
         assertThat(CausalOrder.of(recording)).containsExactlyInAnyOrderElementsOf(recording);
     }
 
-    /** Cedar's last events were lost when it crashed, and it numbers its messages anew after its restart. */
+    /** Cedar's last events were lost when it crashed, and it numbers its messages from the start after its restart. */
     @Test
     void shouldNotDelayAReceiptUntilItsNumberIsUsedAgain() {
         happens(FJORD, "election", "token-passed", CEDAR, CEDAR, 1, 0);

@@ -119,7 +119,7 @@ public sealed interface DirectoryCommand extends RingCommand {
     }
 
     /**
-     * Records that enough nodes have accepted their assignment. They are told to elect only once this is committed, so
+     * Records that enough nodes have accepted their assignment. The manager lets them elect only once this is committed, so
      * none of them can have opened the auction before.
      */
     record Elect(String auctionId) implements DirectoryCommand {
