@@ -149,7 +149,15 @@ final class Projection {
     // ---------------------------------------------------------------- nodes
 
     private List<NodeView> nodes() {
-        return view.nodes().stream().map(this::node).toList();
+        return view.nodes().stream().map(this::trusted).map(this::node).toList();
+    }
+
+    /** A new leader was running throughout its election, and a late view may hold a suspicion from after it. */
+    private NodeView trusted(NodeView node) {
+        boolean isWinner = node.uid().equals(script.leader()) && (isDecided() || !script.isReElection());
+        return isWinner && node.health() == NodeHealth.SUSPECTED
+                ? node.with(node.role(), node.auctionId(), NodeHealth.ALIVE, false)
+                : node;
     }
 
     private NodeView node(NodeView node) {
@@ -157,9 +165,8 @@ final class Projection {
         boolean candidate = cast.candidates().contains(uid) && node.health().isLiving();
         boolean inGroup = script.isOfRing() || node.auctionId().equals(script.auctionId());
         if (isDecided() && uid.equals(script.leader()) && inGroup) {
-            // The statuses may lag behind the events. A quorum has just answered it, so any suspicion is over.
-            NodeHealth health = node.health() == NodeHealth.SUSPECTED ? NodeHealth.ALIVE : node.health();
-            return node.with(leaderRole(), node.auctionId(), health, false);
+            // The statuses may lag behind the events.
+            return node.with(leaderRole(), node.auctionId(), node.health(), false);
         } else if (uid.equals(script.former()) && isBeforeTokens() && !caughtUp) {
             return former(node);
         } else if (isWinnerTooEarly(node)) {

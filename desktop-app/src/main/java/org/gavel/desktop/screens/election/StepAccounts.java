@@ -1,9 +1,13 @@
 package org.gavel.desktop.screens.election;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.Accounts;
 import org.gavel.desktop.model.ClusterView;
@@ -28,6 +32,8 @@ import org.gavel.protocol.monitor.Remedy;
  * @param isDecided whether the step shows the new leader
  */
 record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) {
+    private static final Set<String> LEADING = Set.of("leader", "serving");
+
     /**
      * Returns the accounts for the step.
      *
@@ -40,12 +46,23 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
                 view.accounts().auctions().stream().map(atStep).toList());
     }
 
-    /** An election that has not finished has no consequences to hide. */
+    /** An election has consequences to hide once its events or, if those are late, the statuses name a winner. */
     private boolean isElecting(GroupAccount account) {
-        return script.isFinished()
-                && account.isOfRing() == script.isOfRing()
+        return account.isOfRing() == script.isOfRing()
                 && account.auctionId().equals(script.auctionId())
-                && account.member(script.leader()).isPresent();
+                && (script.isFinished()
+                        ? account.member(script.leader()).isPresent()
+                        : newEpoch(account).isPresent());
+    }
+
+    /** Returns the epoch in which a nominee says that it leads. The previous leader may mean its old one. */
+    private Optional<Long> newEpoch(GroupAccount account) {
+        return account.members().stream()
+                .filter(member -> script.nominees().contains(member.uid()) && !member.uid().equals(script.former()))
+                .flatMap(member -> member.log().stream())
+                .filter(log -> LEADING.contains(log.role()))
+                .map(LogStatus::epoch)
+                .max(Long::compare);
     }
 
     /** The earlier voters elected the winner, if the app saw them. A step at which a quorum was missing stays so. */
@@ -87,8 +104,18 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
                 current.filter(one -> isDecided)
                         .flatMap(GroupMember::log)
                         .map(log -> untilNewEpoch(before.log().orElse(log), log))
-                        .or(before::log),
+                        .or(() -> before.log()
+                                .map(log -> newEpoch(now).map(epoch -> beforeEpoch(log, epoch)).orElse(log))),
                 node.map(NodeView::seenMsAgo).orElse(before.seenMsAgo()));
+    }
+
+    /** Ends a log before the winner's first entry. */
+    private static LogStatus beforeEpoch(LogStatus log, long epoch) {
+        Map<Boolean, List<LogCell>> byAge =
+                cells(log).collect(Collectors.partitioningBy(cell -> Long.parseLong(cell.epoch()) < epoch));
+        return byAge.get(false).isEmpty()
+                ? log
+                : ending(log, byAge.get(false).get(0).index() - 1, byAge.get(true));
     }
 
     /**
@@ -107,16 +134,20 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
         Stream.concat(cells(before).filter(cell -> cell.index() <= before.commitIndex()), cells(now))
                 .filter(cell -> cell.index() <= end)
                 .forEach(cell -> entries.put(cell.index(), cell));
+        return ending(now, end, entries.values());
+    }
+
+    private static LogStatus ending(LogStatus log, long end, Collection<LogCell> entries) {
         return new LogStatus(
-                now.role(),
-                now.epoch(),
+                log.role(),
+                log.epoch(),
                 end,
-                Math.min(end, now.commitIndex()),
-                entries.values().stream()
-                        .map(cell -> cell.label() + (cell.index() <= now.commitIndex() ? "+" : "-"))
+                Math.min(end, log.commitIndex()),
+                entries.stream()
+                        .map(cell -> cell.label() + (cell.index() <= log.commitIndex() ? "+" : "-"))
                         .toList(),
-                now.notice(),
-                entries.values().stream().map(LogCell::summary).toList());
+                log.notice(),
+                entries.stream().map(LogCell::summary).toList());
     }
 
     private static Stream<LogCell> cells(LogStatus log) {

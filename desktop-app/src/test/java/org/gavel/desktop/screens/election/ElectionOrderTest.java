@@ -5,20 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.ReportedLog;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Flight;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.model.election.Step;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -110,6 +114,7 @@ class ElectionOrderTest {
         private final List<Uid> seats;
         private final Set<Uid> allowed = new HashSet<>(Set.of(Uid.NOBODY));
         private final int electionsBefore;
+        private final Map<String, Long> epochsBefore = new HashMap<>();
         private final Set<Uid> crowned = new HashSet<>();
         private final Set<Uid> promisedOnScreen = new HashSet<>();
         private final List<Stage> stages = new ArrayList<>();
@@ -120,6 +125,7 @@ class ElectionOrderTest {
             seats = seats(cluster.presented());
             allowed.addAll(leaders(cluster.presented()));
             electionsBefore = cluster.presented().elections().all().size();
+            cluster.presented().accounts().all().forEach(group -> epochsBefore.put(group.auctionId(), lastEpoch(group)));
         }
 
         void check(ClusterView view) {
@@ -142,7 +148,19 @@ class ElectionOrderTest {
                 assertThat(view.elections().all())
                         .as("seed %d: the results", seed)
                         .hasSize(electionsBefore);
+                view.accounts().all().forEach(group -> assertThat(lastEpoch(group))
+                        .as("seed %d: the highest epoch of an entry after %s", seed, Set.copyOf(stages))
+                        .isLessThanOrEqualTo(epochsBefore.get(group.auctionId())));
             }
+        }
+
+        private static long lastEpoch(GroupAccount group) {
+            return group.members().stream()
+                    .flatMap(member -> member.log().stream())
+                    .map(ReportedLog::of)
+                    .mapToLong(log -> log.epochAt(log.last()))
+                    .max()
+                    .orElse(0);
         }
 
         /** Returns everyone whom the ring, an auction's band or the header shows as a leader. */
