@@ -135,7 +135,7 @@ public record ClerkSyntax(
     }
 
     /** Returns the words of all commands, without aliases. */
-    static List<String> allWords() {
+    public static List<String> allWords() {
         return ALL.stream().flatMap(syntax -> syntax.words.stream()).toList();
     }
 

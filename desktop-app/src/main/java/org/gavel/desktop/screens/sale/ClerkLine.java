@@ -1,7 +1,10 @@
 package org.gavel.desktop.screens.sale;
 
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.node.text.ClerkInput;
+import org.gavel.node.text.ClerkSyntax;
 import org.gavel.protocol.auction.SaleWay;
 
 /**
@@ -15,7 +18,17 @@ final class ClerkLine {
             + " · 17 Anna: names the paddle · #12 undo, close, withdraw, restore · /closes 21:30 · /help";
     private static final String TIMED_HELP = HELP.replace(" · 17 Anna", " · 17 max 200 · 17 buy · 17 Anna");
 
+    /** Matches the start of a command that a message quotes. */
+    private static final Pattern QUOTED_COMMAND = Pattern.compile(ClerkSyntax.allWords().stream()
+            .map(Pattern::quote)
+            .collect(Collectors.joining("|", "(?<!\\S)'(?=(?:help|", ")[' ])")));
+
     private ClerkLine() {}
+
+    /** Rewrites the commands that a message advises. They are worded for a terminal, where no letter is a key. */
+    static String withSlashes(String message) {
+        return QUOTED_COMMAND.matcher(message).replaceAll("'/");
+    }
 
     /** Returns one line of help on what can be typed. */
     static String help(SaleModel sale) {
@@ -46,7 +59,7 @@ final class ClerkLine {
         try {
             return ClerkInput.read(typed, sale.info(), askingCents, sale.money()::parse, sale.money()::format);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(LedgerModel.sentence(e.getMessage()), e);
+            throw new IllegalArgumentException(withSlashes(LedgerModel.sentence(e.getMessage())), e);
         }
     }
 }

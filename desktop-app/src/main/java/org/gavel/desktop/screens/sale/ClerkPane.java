@@ -158,7 +158,7 @@ final class ClerkPane extends HBox implements SaleTab {
         line.addEventFilter(KeyEvent.KEY_PRESSED, event -> {
             if (event.getCode() == KeyCode.ENTER) {
                 event.consume();
-                if (line.getText().strip().equalsIgnoreCase("/help")) {
+                if (line.getText().strip().matches("(?i)/?help")) {
                     line.clear();
                     showCommands();
                 } else if (controller.type(line.getText())) {

@@ -53,6 +53,17 @@ class ClerkControllerTest {
         assertThat(clerk.question()).isEmpty();
     }
 
+    /** Typed without the slash, the first letter of 'pause' would pass the lot. */
+    @Test
+    void shouldAdviseCommandsAsTheyAreTypedHere() {
+        clerk.type("/pausse");
+        assertThat(clerk.answer()).endsWith("did you mean '/pause'?");
+        clerk.type("xylophone");
+        assertThat(clerk.answer()).startsWith("'xylophone' is not").contains("'/help' lists them");
+        assertThat(ClerkLine.withSlashes("Lot 1 is open; enter 'sold' or 'close 1', as the lot's end is near"))
+                .isEqualTo("Lot 1 is open; enter '/sold' or '/close 1', as the lot's end is near");
+    }
+
     @Test
     void shouldPreviewARemovalInItsQuestion() {
         clerk.type("remove-bids 17");
