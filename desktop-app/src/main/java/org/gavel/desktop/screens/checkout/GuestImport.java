@@ -19,6 +19,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlay;
+import org.gavel.node.catalogue.lots.Advice;
 import org.gavel.node.catalogue.lots.GuestList;
 import org.gavel.node.catalogue.lots.LotsFile;
 import org.gavel.node.catalogue.lots.LotsFileException;
@@ -92,9 +93,9 @@ final class GuestImport {
 
     static Preview read(Path file, LotsFile.Hints hints, Ledger ledger, GuestContacts known) {
         try {
-            return preview(LotsFile.readGuests(file, hints), ledger, known);
+            return preview(LotsFile.readGuests(file, hints.with(Advice.MENUS)), ledger, known);
         } catch (LotsFileException e) {
-            return new Preview(e.reading(), e.getMessage());
+            return new Preview(e.reading(), e.isQuestion() ? e.question() + ". Choose below." : e.getMessage());
         }
     }
 

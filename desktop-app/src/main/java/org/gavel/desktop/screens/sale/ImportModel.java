@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.gavel.desktop.feed.Failures;
+import org.gavel.node.catalogue.lots.Advice;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.lots.LotsFile;
 import org.gavel.node.catalogue.lots.LotsFile.Hints;
@@ -123,7 +124,7 @@ final class ImportModel {
 
     private static Result read(Path file, Hints hints) {
         try {
-            return Result.of(LotsFile.read(file, hints));
+            return Result.of(LotsFile.read(file, hints.with(Advice.MENUS)));
         } catch (LotsFileException e) {
             return new Result(null, e);
         }

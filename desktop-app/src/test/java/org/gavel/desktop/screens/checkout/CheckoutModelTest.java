@@ -25,6 +25,8 @@ import org.gavel.protocol.web.GuestContacts;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CheckoutModelTest {
     private final FakeLedger cluster = new FakeLedger(
@@ -217,6 +219,24 @@ class CheckoutModelTest {
         Files.writeString(file, "Name,Paddle,E-mail\nBea,30,\nUlla,31,ulla@example.org\n");
         assertThat(GuestImport.read(file, hints, source.ledger(), known).text())
                 .containsSubsequence("from Tove to Ulla, and keeps its contact details", "from Ada to Bea");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+            Paddle,Name;INV-001,Ada;2,Ben;3,Cy        | choose 'ignore' for 'Paddle', and then number the guests
+            Paddle,Name,E-mail,Host e-mail;1,Ada,a@example.org,b@example.org | and 'email' for 'Host e-mail'
+            Paddle,Bidder number,Name;1,2,Ada         | two columns that could be the paddle
+            """)
+    void shouldAdviseTheMenusInsteadOfOptions(String rows, String advice, @TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("guests.csv"), rows.replace(';', '\n'));
+
+        assertThat(GuestImport.read(file, LotsFile.Hints.NONE, source.ledger(), GuestContacts.NONE).text())
+                .contains(advice)
+                .doesNotContain("--");
     }
 
     @Test

@@ -55,6 +55,18 @@ class ImportModelTest {
     }
 
     @Test
+    void shouldAdviseTheMenusInsteadOfOptions() throws IOException {
+        open("list.csv", "lot,title,Zone\n1,Lamp,20\n2,Vase,35\n");
+        finish();
+        assertThat(String.join("\n", model.notes())).contains("choose 'start price' for 'Zone'");
+        open("list.csv", "lot,title,start price,fixed price\n1,Lamp,20,\n2,Ticket,,5\n3,Vase,20,35\n");
+        finish();
+        model.assign(model.reading().columns().get(3), Meaning.FIXED_PRICE);
+        finish();
+        assertThat(String.join("\n", model.errors())).contains("choose 'ignore' for 'fixed price'").doesNotContain("--");
+    }
+
+    @Test
     void shouldLocateAMistakeAtItsCell() throws IOException {
         open("list.csv", "lot,title,start price\n1,Lamp,20\n2,Vase,abc\n");
         finish();

@@ -94,6 +94,7 @@ final class Columns {
 
     private final Table table;
     private final ListKind kind;
+    private final Advice advice;
     private final TableHeader header;
     private final List<Row> rows;
     private final List<Column> all;
@@ -109,7 +110,8 @@ final class Columns {
     private final List<String> notes = new ArrayList<>();
     private boolean limitBesideFixedPrice;
 
-    Columns(Table table, ListKind kind, Map<String, Meaning> choices) {
+    Columns(Table table, ListKind kind, Map<String, Meaning> choices, Advice advice) {
+        this.advice = advice;
         this.table = table;
         this.kind = kind;
         header = TableHeader.find(table.rows(), kind.vocabulary(), choices.keySet());
@@ -141,7 +143,7 @@ final class Columns {
             }
             runnersUp.values().removeIf(column -> !isFree(column));
             runnersUp.forEach((meaning, column) -> notes.add("'" + column.label() + "' could also be the "
-                    + meaning.words() + "; to use it, add " + option(column, meaning)));
+                    + meaning.words() + "; to use it, " + adviceToChoose(column, meaning)));
         }
     }
 
@@ -257,7 +259,7 @@ final class Columns {
                             column.content().isNumbers() && column.match().score(Meaning.BUY_NOW) == 0)
                     .findFirst()
                     .ifPresent(column -> notes.add("no column gives start prices; to take them from '" + column.label()
-                            + "', add " + option(column, Meaning.START_PRICE)));
+                            + "', " + adviceToChoose(column, Meaning.START_PRICE)));
             noteReserveWithoutStartPrice();
         } else if (!isDefinite(Meaning.START_PRICE)) {
             questionVaguePrice();
@@ -266,7 +268,7 @@ final class Columns {
             unknown().stream()
                     .filter(column -> column.content().isAmounts())
                     .forEach(column -> notes.add("the numbers in '" + column.label()
-                            + "' were left out; if they are reserves, add " + option(column, Meaning.RESERVE)));
+                            + "' were left out; if they are reserves, " + adviceToChoose(column, Meaning.RESERVE)));
         }
     }
 
@@ -313,8 +315,8 @@ final class Columns {
                     assigned.put(Meaning.LOT, column);
                     return;
                 }
-                notes.add("'" + column.label() + "' was left out; if it holds lot numbers, add "
-                        + option(column, Meaning.LOT));
+                notes.add("'" + column.label() + "' was left out; if it holds lot numbers, "
+                        + adviceToChoose(column, Meaning.LOT));
             }
         }
     }
@@ -337,8 +339,8 @@ final class Columns {
             free().stream()
                     .filter(other -> other.match().score(Meaning.BUY_NOW) > 0
                             && !other.content().isBlank())
-                    .forEach(other -> notes.add("'" + other.label() + "' was left out; if it holds buy-now prices, add "
-                            + option(other, Meaning.BUY_NOW)));
+                    .forEach(other -> notes.add("'" + other.label() + "' was left out; if it holds buy-now prices, "
+                            + adviceToChoose(other, Meaning.BUY_NOW)));
         }
     }
 
@@ -408,11 +410,11 @@ final class Columns {
                     List.of(limit));
         } else if (has(Meaning.QUANTITY) || words.stream().anyMatch(PER_GUEST::contains)) {
             notes.add("'" + limit.label() + "' was left out, because Gavel has no limit per guest; if it is the"
-                    + " number for sale, add " + option(limit, Meaning.QUANTITY));
+                    + " number for sale, " + adviceToChoose(limit, Meaning.QUANTITY));
         } else {
             assigned.put(Meaning.QUANTITY, limit);
-            notes.add("'" + limit.label() + "' was read as the number for sale; if it holds reserves, add "
-                    + option(limit, Meaning.RESERVE) + " " + option(Meaning.FIXED_PRICE, Meaning.IGNORE));
+            notes.add("'" + limit.label() + "' was read as the number for sale; if it holds reserves, "
+                    + advice.make(List.of(option(limit, Meaning.RESERVE), option(Meaning.FIXED_PRICE, Meaning.IGNORE))));
         }
     }
 
@@ -436,8 +438,8 @@ final class Columns {
         if (auctioned.isPresent()) {
             notes.add("'" + column.label() + "' was left out, because row "
                     + auctioned.get().number()
-                    + " also has prices for bidding; remove those if many can buy such a lot, or add "
-                    + option(column, Meaning.BUY_NOW));
+                    + " also has prices for bidding; remove those if many can buy such a lot, or "
+                    + adviceToChoose(column, Meaning.BUY_NOW));
         } else if (!passedOver && !column.content().saysNo()) {
             askAboutUnusedPrice(column);
         }
@@ -523,8 +525,8 @@ final class Columns {
     private void noteReserveWithoutStartPrice() {
         Column reserve = assigned.get(Meaning.RESERVE);
         if (reserve != null && !isChosen(Meaning.RESERVE) && reserve.score(Meaning.START_PRICE) > 0) {
-            notes.add("'" + reserve.label() + "' was read as the reserve; if it holds start prices, add "
-                    + option(reserve, Meaning.START_PRICE));
+            notes.add("'" + reserve.label() + "' was read as the reserve; if it holds start prices, "
+                    + adviceToChoose(reserve, Meaning.START_PRICE));
         }
     }
 
@@ -619,13 +621,14 @@ final class Columns {
                         column.score(meaning) >= SCORE_MIN && column.content().hasContact())
                 .collect(Collectors.partitioningBy(this::isOwnContact));
         byOwn.get(true).forEach(column -> further.put(column, meaning));
-        String kept = Stream.concat(Stream.of(assigned.get(meaning)), byOwn.get(true).stream())
-                .map(column -> option(column, meaning))
-                .collect(Collectors.joining(" "));
         for (Column column : byOwn.get(false)) {
             runnersUp.remove(meaning, column);
-            notes.add("'" + column.label() + "' was left out, because it may be another person's; to keep it too, add "
-                    + kept + " " + option(column, meaning));
+            List<String> choices = Stream.of(List.of(assigned.get(meaning)), byOwn.get(true), List.of(column))
+                    .flatMap(List::stream)
+                    .map(kept -> option(kept, meaning))
+                    .toList();
+            notes.add("'" + column.label() + "' was left out, because it may be another person's; to keep it too, "
+                    + advice.make(choices));
         }
     }
 
@@ -638,22 +641,22 @@ final class Columns {
 
     private void askFor(Meaning meaning, List<Column> candidates) {
         String example =
-                candidates.isEmpty() ? "--column \"A=" + meaning.words() + "\"" : option(candidates.get(0), meaning);
-        String advice = "choose what each column holds, for example with " + example;
+                candidates.isEmpty() ? advice.choice("A", meaning) : option(candidates.get(0), meaning);
+        String remedy = "choose what each column holds, for example with " + example;
         List<Column> asked = candidates.isEmpty() ? all : candidates;
         if (header.firstRow() == 0) {
-            ask("has no header row", "add one, such as: " + kind.exampleHeader() + "; or " + advice, asked);
+            ask("has no header row", "add one, such as: " + kind.exampleHeader() + "; or " + remedy, asked);
         } else {
             ask(
                     "has no column that is recognised as the " + meaning.words() + " among " + labels(all, ", "),
-                    advice,
+                    remedy,
                     asked);
         }
     }
 
-    private void ask(String doubt, String advice, List<Column> about) {
+    private void ask(String doubt, String remedy, List<Column> about) {
         questions.add(new ListQuestion(
-                doubt, advice, about.stream().map(Column::letter).toList()));
+                doubt, remedy, about.stream().map(Column::letter).toList()));
     }
 
     private String option(Column column, Meaning meaning) {
@@ -661,7 +664,11 @@ final class Columns {
                         .filter(other -> TableHeader.isSame(other.header(), column.header()))
                         .count()
                 == 1;
-        return "--column \"" + (unique ? column.header() : column.letter()) + "=" + meaning.words() + "\"";
+        return advice.choice(unique ? column.header() : column.letter(), meaning);
+    }
+
+    private String adviceToChoose(Column column, Meaning meaning) {
+        return advice.make(List.of(option(column, meaning)));
     }
 
     private static String labels(List<Column> columns, String separator) {
@@ -755,7 +762,11 @@ final class Columns {
                 .toList();
     }
 
-    /** Returns the option that gives the column with one meaning another. */
+    Advice advice() {
+        return advice;
+    }
+
+    /** Returns the choice that gives the column with one meaning another. */
     String option(Meaning present, Meaning wanted) {
         return option(assigned.get(present), wanted);
     }

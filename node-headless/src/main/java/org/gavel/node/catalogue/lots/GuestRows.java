@@ -72,8 +72,8 @@ final class GuestRows {
         if (number == 0) {
             String remedy = "'" + paddle + "' is not a paddle; use a number from 1 to " + SaleWord.PADDLE_MAX;
             if (!numberingAdvised) {
-                remedy += ", or give all guests free paddles with " + columns.option(Meaning.PADDLE, Meaning.IGNORE)
-                        + " --number-guests";
+                remedy += "; to give all guests free paddles, "
+                        + columns.advice().numberGuests(columns.option(Meaning.PADDLE, Meaning.IGNORE));
             }
             numberingAdvised = true;
             findings.mistake(row, Meaning.PADDLE, remedy);

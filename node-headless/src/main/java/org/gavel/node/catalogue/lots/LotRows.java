@@ -132,8 +132,8 @@ final class LotRows {
                         row,
                         meaning,
                         "must be empty, because a lot with a fixed price takes no bids; clear this cell or the one under '"
-                                + columns.name(Meaning.FIXED_PRICE) + "', or leave that column out with "
-                                + columns.option(Meaning.FIXED_PRICE, Meaning.IGNORE));
+                                + columns.name(Meaning.FIXED_PRICE) + "'; to leave that column out, "
+                                + columns.advice().make(List.of(columns.option(Meaning.FIXED_PRICE, Meaning.IGNORE))));
             }
         }
     }

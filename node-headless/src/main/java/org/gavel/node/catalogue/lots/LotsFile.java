@@ -30,17 +30,27 @@ public final class LotsFile {
      * @param encoding the encoding of a text file, or null
      * @param decimalMark ',' or '.', or 0 to detect it
      * @param columns the meanings that the user chose, by header, by letter or by {@link Reading.Column#key()}
+     * @param advice how the user can choose other meanings
      */
-    public record Hints(String sheet, Charset encoding, char decimalMark, Map<String, Meaning> columns) {
+    public record Hints(String sheet, Charset encoding, char decimalMark, Map<String, Meaning> columns, Advice advice) {
         public static final Hints NONE = new Hints(null, null, (char) 0);
 
         public Hints {
             columns = Collections.unmodifiableMap(new LinkedHashMap<>(columns));
         }
 
+        /** Creates the hints of a command. */
+        public Hints(String sheet, Charset encoding, char decimalMark, Map<String, Meaning> columns) {
+            this(sheet, encoding, decimalMark, columns, Advice.OPTIONS);
+        }
+
         /** Creates hints that leave the meanings of the columns to the reader. */
         public Hints(String sheet, Charset encoding, char decimalMark) {
             this(sheet, encoding, decimalMark, Map.of());
+        }
+
+        public Hints with(Advice other) {
+            return new Hints(sheet, encoding, decimalMark, columns, other);
         }
     }
 
@@ -111,7 +121,7 @@ public final class LotsFile {
     private static Found inText(Path file, String name, Hints hints, ListKind kind) throws IOException {
         Columns best = new TextTable(file, hints.encoding())
                 .readings().stream()
-                        .map(table -> new Columns(table, kind, hints.columns()))
+                        .map(table -> new Columns(table, kind, hints.columns(), hints.advice()))
                         .max(Comparator.comparingInt(
                                         (Columns columns) -> columns.header().score())
                                 .thenComparingLong(columns -> columns.table().regularRows()))
@@ -131,7 +141,7 @@ public final class LotsFile {
                         Stream.concat(workbook.notes().stream(), sheet.notes().stream())
                                 .toList(),
                         0))
-                .map(table -> new Columns(table, kind, hints.columns()))
+                .map(table -> new Columns(table, kind, hints.columns(), hints.advice()))
                 .toList();
         Columns best = sheets.stream()
                 .max(Comparator.comparing(LotsFile::likeness)
