@@ -204,3 +204,17 @@ test("a message cuts a long title, and still isolates it", () => {
   const [lot] = salesOf([{ title: `\u2068${"ש".repeat(90)}\u2069` }]).lots;
   assert.equal(standingMessage(lot, "unsold").title, `\u2068${"ש".repeat(38)}…\u2069 was not sold`);
 });
+
+test("a sale that has not answered a restarted server keeps its lots, and is not taken for one without any", () => {
+  let nowMs = 0;
+  const known = salesOf([{ lot: "1" }], () => nowMs);
+  const reloaded = new Sales(() => nowMs);
+  for (const sales of [known, reloaded]) sales.keepOnly([], ["s"]);
+  assert.equal(known.find("s", "1").sale.connected, false);
+  assert.deepEqual([reloaded.isLoaded, reloaded.isStalled], [false, false]);
+  nowMs = 4000;
+  reloaded.keepOnly([], ["s"]);
+  assert.deepEqual([reloaded.isLoaded, reloaded.isStalled, known.isStalled], [false, true, false]);
+  for (const sales of [known, reloaded]) sales.keepOnly([]);
+  assert.deepEqual([known.lots, reloaded.isLoaded, reloaded.isStalled], [[], true, false]);
+});

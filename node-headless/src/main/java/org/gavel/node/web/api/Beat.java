@@ -16,12 +16,13 @@ import org.gavel.protocol.wire.Json;
  * @param facts all that the beat says besides the sales' times and seqs
  */
 record Beat(Event whole, Event tick, String facts) {
-    static Beat of(WebModel model, List<SaleView> sales) {
+    static Beat of(WebModel model, List<SaleView> sales, List<String> awaitedIds) {
         EventView event = model.event();
         JsonObject json = Json.object(
                 "connected", event.connected(),
                 "servers", Json.array(event.servers(), Function.identity()),
                 "sales", Json.array(sales, sale -> Responses.saleClock(sale, model.timeMs(sale))));
+        Responses.addAwaited(json, awaitedIds);
         Event whole = new Event(
                 "beat", null, Responses.addWelcome(json, event.welcome(), true).toString());
         json.getAsJsonArray("sales")

@@ -31,6 +31,7 @@ final class Reader {
     private final Map<String, SaleView> sentSales = new HashMap<>();
     private final Map<String, Long> resumeAfter;
     private List<String> sentSaleIds;
+    private List<String> sentAwaitedIds;
     /** Is null unless the stream is lean. */
     private Gathering gathering;
 
@@ -147,7 +148,9 @@ final class Reader {
     }
 
     private void sendSaleIds(Round round) {
-        if (onlySale == null && !round.saleIds().equals(sentSaleIds)) {
+        boolean isKnown = round.saleIds().equals(sentSaleIds) && round.awaitedIds().equals(sentAwaitedIds);
+        if (onlySale == null && !isKnown) {
+            sentAwaitedIds = round.awaitedIds();
             sentSaleIds = round.saleIds();
             sentSales.keySet().retainAll(sentSaleIds);
             resumeAfter.keySet().retainAll(sentSaleIds);

@@ -4,6 +4,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.gavel.node.web.view.Account;
 import org.gavel.node.web.view.EventView;
@@ -118,5 +119,12 @@ final class Responses {
                 Json.array(note.parts(), part -> Json.object("text", part.text(), "link", part.isLink())),
                 "reference",
                 note.reference());
+    }
+
+    /** Names the sales that have not answered this node yet, if there are any. */
+    static void addAwaited(JsonObject json, List<String> saleIds) {
+        if (!saleIds.isEmpty()) {
+            json.add("awaited", Json.array(saleIds, Function.identity()));
+        }
     }
 }

@@ -33,6 +33,7 @@ final class Round {
     private final boolean releaseDue;
     private final List<SaleView> sales;
     private final List<String> saleIds;
+    private final List<String> awaitedIds;
     private final Map<Known, Event> events = new HashMap<>();
     private final Map<Known, PriceChanges> prices = new HashMap<>();
     private boolean heldBack;
@@ -62,6 +63,7 @@ final class Round {
         this.model = model;
         this.beatDue = beatDue;
         this.releaseDue = releaseDue;
+        awaitedIds = model.awaitedSales();
         sales = model.sales();
         saleIds = sales.stream().map(SaleView::saleId).toList();
     }
@@ -99,6 +101,10 @@ final class Round {
         return saleIds;
     }
 
+    List<String> awaitedIds() {
+        return awaitedIds;
+    }
+
     boolean isBeatDue() {
         return beatDue;
     }
@@ -131,6 +137,7 @@ final class Round {
     Event saleIdsEvent() {
         if (saleIdsEvent == null) {
             JsonObject json = Json.object("saleIds", Json.array(saleIds, Function.identity()));
+            Responses.addAwaited(json, awaitedIds);
             saleIdsEvent = new Event("sales", null, json.toString());
         }
         return saleIdsEvent;
@@ -138,7 +145,7 @@ final class Round {
 
     Beat beat() {
         if (beat == null) {
-            beat = Beat.of(model, sales);
+            beat = Beat.of(model, sales, awaitedIds);
         }
         return beat;
     }

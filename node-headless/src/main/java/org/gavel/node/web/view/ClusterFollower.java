@@ -163,6 +163,10 @@ final class ClusterFollower {
         return sales.shown();
     }
 
+    List<String> awaitedSales() {
+        return sales.awaited();
+    }
+
     /** Reads the directory from the manager, which knows every check-in that has been answered. */
     CompletableFuture<WebDirectory> refreshDirectory() {
         return client.web().currentDirectory().thenApply(latest -> {
@@ -307,7 +311,8 @@ final class ClusterFollower {
                 directory.event().contactRequest(),
                 directory.event().isCheckInClosed(),
                 directory.event().locale());
-        boolean connected = silence != null;
+        // Without the list of auctions, a phone would conclude that there are none.
+        boolean connected = silence != null && listed;
         if (announced == directory
                 && event.welcome().equals(welcome)
                 && event.connected() == connected

@@ -17,8 +17,8 @@ import org.gavel.protocol.web.WebDirectory;
 
 /**
  * Decides which sales a web node follows: those that the cluster lists as running or as the latest to have ended, so
- * that all web nodes show the same, except cancelled ones. Only {@link #shown} may be called from another thread than
- * the client's.
+ * that all web nodes show the same, except cancelled ones. Only {@link #shown} and {@link #awaited} may be called from
+ * another thread than the client's.
  */
 final class FollowedSales {
     /** A sale stays for so long after it was last listed, because a node whose replica lags may have answered. */
@@ -33,6 +33,7 @@ final class FollowedSales {
     private Ledger ledger = Ledger.EMPTY;
     private CorrectedResults corrections = new CorrectedResults(ledger);
     private volatile List<FollowedSale> shown = List.of();
+    private volatile List<String> awaited = List.of();
 
     FollowedSales(AuctionClient client, Consumer<FollowedSale> onChange) {
         this.client = client;
@@ -98,20 +99,30 @@ final class FollowedSales {
         return Optional.ofNullable(byId.get(saleId));
     }
 
-    /** Brings {@link #shown} up to date, and returns the sales that it has lost; nothing if it is unchanged. */
+    /** Brings both lists up to date, and returns the sales that {@link #shown} has lost; nothing if neither changed. */
     Optional<List<FollowedSale>> publish() {
         List<FollowedSale> before = shown;
         List<FollowedSale> after = byId.values().stream()
                 .filter(sale -> sale.view() != null)
                 .sorted(Comparator.comparingLong(sale -> sale.listed().group())) // Groups are numbered as they start.
                 .toList();
-        if (after.equals(before)) {
+        List<String> missing = byId.values().stream()
+                .filter(FollowedSale::isAwaited)
+                .map(sale -> sale.listed().auctionId())
+                .toList();
+        if (after.equals(before) && missing.equals(awaited)) {
             return Optional.empty();
         }
         shown = after;
+        awaited = missing;
         List<FollowedSale> lost = new ArrayList<>(before);
         lost.removeAll(after);
         return Optional.of(lost);
+    }
+
+    /** Returns the IDs of the running sales that have no view yet. */
+    List<String> awaited() {
+        return awaited;
     }
 
     /** Returns the sales that have a view, oldest first. */

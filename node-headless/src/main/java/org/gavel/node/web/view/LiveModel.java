@@ -66,6 +66,11 @@ public final class LiveModel implements WebModel {
     }
 
     @Override
+    public List<String> awaitedSales() {
+        return follower.awaitedSales();
+    }
+
+    @Override
     public List<SaleView> sales() {
         return follower.sales().stream().map(FollowedSale::view).toList();
     }

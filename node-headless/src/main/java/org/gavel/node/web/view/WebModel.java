@@ -37,6 +37,12 @@ public interface WebModel {
     /** Returns the running and recently finished sales and single auctions, oldest first. */
     List<SaleView> sales();
 
+    /**
+     * Returns the IDs of the running sales that have not answered this node yet, as while they have no quorum. Read
+     * them before {@link #sales}, so that a sale which arrives in between is in at least one of the lists.
+     */
+    List<String> awaitedSales();
+
     /** Returns a sale that this node follows or has kept. */
     Optional<SaleView> sale(String saleId);
 

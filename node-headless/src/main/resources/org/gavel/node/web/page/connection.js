@@ -126,7 +126,7 @@ export class Connection {
             isConnected = data.connected;
             poorBeats = this.#applyBeat(data) ? 0 : poorBeats + 1;
           } else if (type === "sales") {
-            if (isConnected) sales.keepOnly(data.saleIds);
+            if (isConnected) sales.keepOnly(data.saleIds, data.awaited);
           } else if (type === "me") {
             sales.setMe(data);
             session.confirm(data);
@@ -149,7 +149,7 @@ export class Connection {
 
   /**
    * Returns whether the server reaches the cluster and every sale.
-   * @param {Welcome & {connected: boolean, servers: string[], sales: SaleClock[]}} beat
+   * @param {Welcome & {connected: boolean, servers: string[], sales: SaleClock[], awaited?: string[]}} beat
    */
   #applyBeat(beat) {
     const { servers, sales } = this.#page;
@@ -158,7 +158,8 @@ export class Connection {
     if (!beat.connected) return false;
     this.#welcome = beat;
     servers.remember(beat.servers);
-    sales.keepOnly(beat.sales.map((sale) => sale.saleId));
-    return [...sales.byId.values()].every((sale) => sale.connected || sale.state === "finished");
+    const ids = beat.sales.map((sale) => sale.saleId);
+    sales.keepOnly(ids, beat.awaited);
+    return !beat.awaited && [...sales.byId.values()].every((sale) => sale.connected || sale.state === "finished");
   }
 }

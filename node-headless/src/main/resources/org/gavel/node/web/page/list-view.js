@@ -129,7 +129,8 @@ export class ListView {
     setText(byId("ended-count"), t(won ? "list.countWon" : "list.count", { count: ended.length, won }));
     setChildren(byId("ended"), isOpen ? ended.slice(0, this.#limit).map(row) : []);
     show(byId("ended-more"), isOpen && ended.length > this.#limit);
-    const empty = !sales.isLoaded ? t("list.loading") : query ? t("list.noMatch") : t(EMPTY[this.#filter]);
+    const waiting = t(sales.isStalled ? "page.notAnswering" : "list.loading");
+    const empty = !sales.isLoaded ? waiting : query ? t("list.noMatch") : t(EMPTY[this.#filter]);
     setText(byId("list-empty"), !current.length && !ended.length && empty);
   }
 

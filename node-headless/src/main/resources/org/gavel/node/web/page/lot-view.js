@@ -30,7 +30,8 @@ export class LotView {
   render() {
     const { sales, router, servers, messages } = this.#page;
     const lot = sales.find(router.route.sale, router.route.lot ?? "");
-    const title = lot?.title ?? (sales.isLoaded ? t("item.missing") : t("item.loading"));
+    const waiting = sales.isStalled ? "page.notAnswering" : "item.loading";
+    const title = lot?.title ?? t(sales.isLoaded ? "item.missing" : waiting);
     setText(byId("lot-title"), title);
     for (const id of ["lot-title", "lot-description"])
       setAttribute(byId(id), "lang", lot ? locale.event : locale.words);

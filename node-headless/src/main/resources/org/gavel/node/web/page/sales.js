@@ -3,6 +3,8 @@ import { LOT_TEXTS } from "./text.js";
 
 /** Smaller differences between two readings of a sale's clock are network delay, and would make countdowns stutter. */
 const CLOCK_TOLERANCE_MS = 400;
+/** A sale that has just been started answers sooner than this. */
+const AWAITED_MAX_MS = 3000;
 /** An event leaves these out while they are unchanged. */
 const KEPT_FIELDS = /** @type {const} */ ([...LOT_TEXTS, "picture"]);
 
@@ -56,6 +58,8 @@ export class Sales {
   byId = new Map();
   /** @type {string[] | undefined} The sales that exist, which may not all have arrived. */
   #ids;
+  /** Since when the server has been waiting for a sale's first answer. */
+  #awaitedSinceMs = Infinity;
   /** @type {Me | undefined} */
   me;
   /** @type {Map<string, number>} The lots that the guest has bid on, each with the guest's maximum or 0. */
@@ -75,6 +79,11 @@ export class Sales {
 
   get isLoaded() {
     return !!this.#ids?.every((id) => this.byId.has(id));
+  }
+
+  /** Whether a sale exists that does not answer the server, so that its lots are missing. */
+  get isStalled() {
+    return !this.isLoaded && this.#now() - this.#awaitedSinceMs > AWAITED_MAX_MS;
   }
 
   get lots() {
@@ -144,10 +153,18 @@ export class Sales {
     }
   }
 
-  /** @param {string[]} [ids] nothing to forget all sales */
-  keepOnly(ids) {
-    this.#ids = ids;
-    for (const id of this.byId.keys()) if (!ids?.includes(id)) this.byId.delete(id);
+  /**
+   * @param {string[]} [ids] nothing to forget all sales
+   * @param {string[]} [awaited] further sales, which have not answered the server yet
+   */
+  keepOnly(ids, awaited = []) {
+    this.#ids = ids && [...ids, ...awaited];
+    this.#awaitedSinceMs = awaited.length ? Math.min(this.#awaitedSinceMs, this.#now()) : Infinity;
+    for (const [id, sale] of this.byId) {
+      if (ids?.includes(id)) continue;
+      if (awaited.includes(id)) Object.assign(sale, { connected: false, timeMs: this.#timeMs(sale), clockRunning: false });
+      else this.byId.delete(id);
+    }
   }
 
   /** @param {Me} [me] */

@@ -138,6 +138,11 @@ final class FakeModel implements WebModel {
     }
 
     @Override
+    public List<String> awaitedSales() {
+        return List.of();
+    }
+
+    @Override
     public List<SaleView> sales() {
         return sales;
     }
