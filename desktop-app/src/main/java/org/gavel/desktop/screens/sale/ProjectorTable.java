@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
+import javafx.geometry.Pos;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -99,7 +100,7 @@ final class ProjectorTable extends VBox {
         }
     }
 
-    /** Gives all prices the width of the longest, so that no paddle seems to belong to an amount. */
+    /** Gives all prices the width of the longest, so that no paddle seems to belong to an amount, and likewise the lots' numbers. */
     @Override
     protected void layoutChildren() {
         double width = rows.stream()
@@ -110,6 +111,12 @@ final class ProjectorTable extends VBox {
                 .orElse(0);
         headingCell.setPrefWidth(width);
         rows.forEach(row -> row.cell.setPrefWidth(width));
+        double numberWidth = rows.stream()
+                .filter(Node::isVisible)
+                .mapToDouble(row -> Math.ceil(Math.max(row.number.minWidth(-1), row.number.prefWidth(-1))))
+                .max()
+                .orElse(0);
+        rows.forEach(row -> row.numberCell.setPrefWidth(numberWidth));
         super.layoutChildren();
     }
 
@@ -126,6 +133,7 @@ final class ProjectorTable extends VBox {
         private final Rectangle corners = new Rectangle();
         private final Region frame = new Pane(picture);
         private final Label number = Labels.untruncated("", "room-cell-lot");
+        private final StackPane numberCell = new StackPane(number);
         /** Below half its size, the beginning of a title is of more use to the room than all of it. */
         private final FittedLabel title = new FittedLabel("room-cell-name", 2, 50);
 
@@ -150,7 +158,9 @@ final class ProjectorTable extends VBox {
             frame.setClip(corners);
             frame.setMinSize(USE_PREF_SIZE, USE_PREF_SIZE);
             frame.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
-            getChildren().addAll(frame, number, clock, title, bidder, cell);
+            numberCell.setMinWidth(USE_PREF_SIZE);
+            numberCell.setAlignment(Pos.CENTER_RIGHT);
+            getChildren().addAll(frame, numberCell, clock, title, bidder, cell);
         }
 
         void sizePhoto(double height) {

@@ -87,7 +87,7 @@ class ProjectorTitleTest {
             boolean open = state.equals("running") && (i == 1 || way.equals("silent"));
             long endsAtMs = open && way.equals("silent") ? END_MS : 0;
             lots.add(new LotInfo(
-                    String.valueOf(i),
+                    i == 1 ? "1" : i == 2 ? "A-102" : String.valueOf(100 + i),
                     lotTitle,
                     null,
                     open ? "open" : "waiting",
