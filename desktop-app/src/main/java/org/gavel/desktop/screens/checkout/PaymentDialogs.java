@@ -96,8 +96,8 @@ final class PaymentDialogs {
         FormDialog form = new FormDialog(
                 "checkout-merge",
                 "Merge a bill into that of " + into.label(),
-                "Use this for a couple, or a guest who checked in twice. Both paddles keep working, and can still"
-                        + " outbid each other. History can reverse the merge.");
+                "Use this for a couple, or a guest who checked in twice. Both paddles keep working, but do not"
+                        + " bid against each other. History can reverse the merge.");
         TextField other = form.field(
                 "guest",
                 "Paddle or name of the other bill",
