@@ -31,6 +31,7 @@ public final class Overlay extends VBox {
     private Node lastFocus;
     private Runnable dismiss = () -> {};
     private Runnable onClosed = () -> {};
+    private Runnable onEscape = () -> {};
     private boolean closed;
 
     /** @param widthEm the width in multiples of the font size; a narrower window makes the overlay narrower */
@@ -93,6 +94,11 @@ public final class Overlay extends VBox {
         onClosed = callback;
     }
 
+    /** Sets a callback that runs after Esc has closed the overlay. */
+    public void setOnEscape(Runnable callback) {
+        onEscape = callback;
+    }
+
     void setDismiss(Runnable removeFromWindow) {
         dismiss = removeFromWindow;
     }
@@ -114,7 +120,7 @@ public final class Overlay extends VBox {
         }
         Node focus = getScene().getFocusOwner();
         switch (event.getCode()) {
-            case ESCAPE -> close();
+            case ESCAPE -> close(onEscape);
             case TAB -> moveFocus(event.isShiftDown() ? -1 : 1);
             case ENTER -> {
                 Button pressed = focus instanceof Button focused ? focused : defaultButton;

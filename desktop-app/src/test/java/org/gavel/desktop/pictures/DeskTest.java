@@ -178,6 +178,9 @@ class DeskTest {
         studio.awaitText("#paper-bids", "does not beat €60.00 by Ada (4)");
         studio.press(Ids.yes("paper-bids"));
         studio.awaitText("#paper-bids-doubts", "Ada (5) may have had a higher maximum");
+        robot.type(KeyCode.ESCAPE);
+        studio.awaitText("#paper-bids", "does not beat €60.00 by Ada (4)");
+        studio.press(Ids.yes("paper-bids"));
         studio.press(Ids.yes("paper-bids-doubts"));
 
         studio.awaitText("#" + Ids.Sale.RESULTS, "€15 to Ada (5)");

@@ -65,6 +65,7 @@ final class PaperBidsDialog {
                 Labels.wrapping(ReadingOrder.leftToRight(String.join("\n", doubts))),
                 WIDTH_EM);
         question.setDefault(question.addButton("Back to the bids", back));
+        question.setOnEscape(back);
         question.addButton("Record them", record).setId(Ids.yes(question.getId()));
         desk.overlays().show(question);
     }
