@@ -19,7 +19,10 @@ import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.HistoryWords;
 import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.SaleResult;
 
 /** The rows of the workbook's sheet of bids. A history that is incomplete or cannot be read gets a row that says so. */
@@ -64,7 +67,10 @@ public record BidsSheet(List<List<Object>> rows) {
                 done = done.thenCompose(previous ->
                                 timeUp.isDone() ? timeUp : house.histories().all(HistoryQuery.of(sale.saleId(), "")))
                         .exceptionally(failure -> null)
-                        .thenAccept(page -> rows.addAll(rowsOf(sale, page, ledger)));
+                        .thenAccept(page -> {
+                            rows.addAll(rowsOf(sale, page, ledger));
+                            rows.addAll(losingPaperBids(sale, ledger));
+                        });
             }
         }
         return done.thenApply(all -> new BidsSheet(rows));
@@ -78,6 +84,31 @@ public record BidsSheet(List<List<Object>> rows) {
                         HistoryWords.gaps(page).stream().map(gap -> gap(sale, gap)),
                         HistoryGuests.named(page, ledger).stream().map(line -> row(sale, line)))
                 .toList();
+    }
+
+    /** Only the ledger has these, because they are entered after the close. A winning one is a correction. */
+    private static List<List<Object>> losingPaperBids(SaleResult sale, Ledger ledger) {
+        Ledger people = ledger.unmerged();
+        List<List<Object>> rows = new ArrayList<>();
+        for (LedgerEntry entry : ledger.entries()) {
+            if (entry.change() instanceof Change.PaperBid bid && bid.hammer().saleId().equals(sale.saleId())) {
+                rows.add(Arrays.asList(
+                        sale.saleId(),
+                        bid.hammer().lot(),
+                        null,
+                        time(entry.atMs()),
+                        "losing paper bid",
+                        people.guest(bid.bidder()).map(Guest::label).orElse("paddle " + bid.bidder().paddle()),
+                        new Amount(bid.cents(), sale.currency()),
+                        sale.currency(),
+                        ("clerk " + entry.author()).strip(),
+                        ledger.isReversed(entry.number()) ? "yes" : null,
+                        entry.reason(),
+                        sale.title(),
+                        zone(entry.atMs())));
+            }
+        }
+        return rows;
     }
 
     /** Returns a time for any sheet, in this computer's zone. A spreadsheet would round a fraction of a second up. */

@@ -9,6 +9,7 @@ import org.gavel.node.catalogue.results.BidsSheet;
 import org.gavel.node.cli.Terminal;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.NextBidder;
+import org.gavel.protocol.ledger.Amount;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -184,6 +185,21 @@ class SecondChanceTest {
                         .join()
                         .rows())
                 .anyMatch(row -> row.contains("sale corrected") && row.contains("Dora (14)"));
+    }
+
+    @Test
+    void shouldListALosingPaperBidOnTheSheetOfBids() throws IOException {
+        closeAfter("11 20", "12 50");
+        desk.run("guests 14 Dora");
+        enterPaper("1 14 40");
+
+        AuctionHouse house = desk.program.opener.open(desk.program.opened);
+        assertThat(BidsSheet.read(house, house.ledger().join(), null, Path.of("results.xlsx"))
+                        .join()
+                        .rows())
+                .filteredOn(row -> row.contains("losing paper bid"))
+                .singleElement()
+                .satisfies(row -> assertThat(row).contains("1", "Dora (14)", new Amount(40_00, (String) row.get(7))));
     }
 
     @Test
