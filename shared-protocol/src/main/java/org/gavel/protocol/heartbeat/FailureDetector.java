@@ -552,7 +552,8 @@ public final class FailureDetector {
         peer.health = health;
         peer.death = death;
         peer.runsHere = false;
-        trace(TraceKind.DEAD, peer, peer.node + " is dead: " + death.reason() + (exited ? TraceEvent.KNOWN_ENDED : ""));
+        String proof = exited && health == Health.CONFIRMED_DEAD ? TraceEvent.KNOWN_ENDED : "";
+        trace(TraceKind.DEAD, peer, peer.node + " is dead: " + death.reason() + proof);
         if ((peer.monitored || death.cause() == FailureCause.RESTARTED) && suspicion.source != Source.NOTICE) {
             suspicion.source = Source.NOTICE;
             List<PeerId> agreeing = Stream.concat(Stream.of(self.peer()), suspicion.poll.agreeing().stream())

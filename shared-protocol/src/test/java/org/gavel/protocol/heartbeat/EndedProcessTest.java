@@ -56,6 +56,7 @@ class EndedProcessTest {
         pair.hint(2, FailureCause.PORT_UNREACHABLE);
         pair.network.runFor(100);
         assertThat(pair.member(1).told).containsExactly("suspected 2", "dead 2");
+        assertThat(pair.network.traces).noneMatch(event -> event.sentence().contains("confirmed dead"));
         assertThat(pair.network.traces.stream()
                         .filter(event -> event.protocol().equals("heartbeat"))
                         .toList()
