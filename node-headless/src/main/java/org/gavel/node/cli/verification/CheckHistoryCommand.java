@@ -134,6 +134,7 @@ public final class CheckHistoryCommand implements Callable<Integer> {
                 BarDrawing.lines(v.contradiction()).forEach(line -> context.lines().out("    " + line));
                 context.lines().out("  the first " + v.shortestPrefix() + " lines" + (files.size() > 1 ? ", in the order of their times," : "") + " already fail; " + v.stuck().get(0));
                 v.stuck().stream().skip(1).forEach(sentence -> context.lines().out("    " + sentence));
+                context.lines().out("  " + BarDrawing.LEGEND);
             }
         }
         v.unchecked().forEach(sentence -> context.lines().out("  " + sentence));

@@ -7,6 +7,9 @@ import org.gavel.node.verification.linearizability.Contradiction.Role;
 
 /** Draws a contradiction as text. Each operation gets one line, with a bar from its call to its answer. */
 public final class BarDrawing {
+    public static final String LEGEND = "in the drawing, !!! is the impossible answer and === what contradicts it;"
+            + " any numbers give an order for the other answers alone";
+
     private static final int CHARS_PER_COLUMN = 3;
 
     private BarDrawing() {}

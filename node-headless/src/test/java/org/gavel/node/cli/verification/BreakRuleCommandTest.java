@@ -55,8 +55,10 @@ class BreakRuleCommandTest {
     @Test
     void shouldReportTheLostBidAndMarkItInTheRecording() throws IOException {
         Path file = folder.resolve("lost.jsonl");
+        program.interactive = true;
         assertThat(program.run("break-rule", "answer-at", "--record", file.toString()))
                 .isZero();
+        assertThat(program.err).anyMatch(line -> line.contains("searching") && line.contains("'answer-at-once'"));
         assertThat(program.out)
                 .anyMatch(line -> line.contains(": accepted, #"))
                 .anyMatch(line -> line.contains("is lost: "));

@@ -51,7 +51,8 @@ class CheckHistoryCommandTest {
             "    0b     |!!!!!|     bid 42.00: accepted  lines 3 and 5",
             "  the first 5 lines already fail; the longest valid order ends where the price is 40.00 by 0a after 1 bid, the minimum bid is 45.00, the last sequence number is 3;"
                 + " these operations cannot come next:",
-            "    lines 3 and 5: bid 42.00 by 0b (process b), answered {\"result\":\"accepted\",\"seq\":4,\"priceCents\":4200}");
+            "    lines 3 and 5: bid 42.00 by 0b (process b), answered {\"result\":\"accepted\",\"seq\":4,\"priceCents\":4200}",
+            "  in the drawing, !!! is the impossible answer and === what contradicts it; any numbers give an order for the other answers alone");
         program.out.clear();
         assertThat(program.run("check-history", file(wrong()), "--json")).isEqualTo(4);
         assertThat(program.out).singleElement().asString().contains("\"verdict\":\"violation\"").contains("\"shortestPrefix\":5").contains("\"stuck\":[")
