@@ -32,9 +32,12 @@ class UnansweringSaleTest {
             }
 
             Phone phone = new Phone(cluster.add(true).url());
-            until("the node has reached its cluster", () -> phone.get(API + "/sales").status() == 200);
+            until(
+                    "the node has reached its cluster",
+                    () -> phone.get(API + "/sales").status() == 200);
             try (EventStream events = phone.events(API + "/events")) {
-                JsonObject beat = events.await("beat", each -> each.get("connected").getAsBoolean());
+                JsonObject beat =
+                        events.await("beat", each -> each.get("connected").getAsBoolean());
 
                 assertThat(beat.getAsJsonArray("sales")).isEmpty();
                 assertThat(beat.getAsJsonArray("awaited"))

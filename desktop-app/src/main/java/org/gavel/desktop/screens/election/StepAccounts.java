@@ -58,7 +58,8 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
     /** Returns the epoch in which a nominee says that it leads. The previous leader may mean its old one. */
     private Optional<Long> newEpoch(GroupAccount account) {
         return account.members().stream()
-                .filter(member -> script.nominees().contains(member.uid()) && !member.uid().equals(script.former()))
+                .filter(member -> script.nominees().contains(member.uid())
+                        && !member.uid().equals(script.former()))
                 .flatMap(member -> member.log().stream())
                 .filter(log -> LEADING.contains(log.role()))
                 .map(LogStatus::epoch)
@@ -104,8 +105,9 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
                 current.filter(one -> isDecided)
                         .flatMap(GroupMember::log)
                         .map(log -> untilNewEpoch(before.log().orElse(log), log))
-                        .or(() -> before.log()
-                                .map(log -> newEpoch(now).map(epoch -> beforeEpoch(log, epoch)).orElse(log))),
+                        .or(() -> before.log().map(log -> newEpoch(now)
+                                .map(epoch -> beforeEpoch(log, epoch))
+                                .orElse(log))),
                 node.map(NodeView::seenMsAgo).orElse(before.seenMsAgo()));
     }
 

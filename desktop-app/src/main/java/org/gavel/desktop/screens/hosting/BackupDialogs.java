@@ -121,7 +121,8 @@ public final class BackupDialogs {
         report(
                 "The backup is open",
                 restored.backup().sentence(),
-                restored.backup().saleSentences("Once the guests are connected, click Resume on the sale's Clerk tab."));
+                restored.backup()
+                        .saleSentences("Once the guests are connected, click Resume on the sale's Clerk tab."));
     }
 
     /** Unlike a notice, this stays until it has been read. */

@@ -24,7 +24,9 @@ final class ClerkAnswers {
 
     /** Returns the answer, or an empty string if the screen shows the effect by itself. */
     static String of(SaleModel sale, SaleWord command, BidResult result) {
-        return result.accepted() ? effect(sale, command, result) : ClerkLine.withSlashes(rejection(sale, command, result));
+        return result.accepted()
+                ? effect(sale, command, result)
+                : ClerkLine.withSlashes(rejection(sale, command, result));
     }
 
     private static String rejection(SaleModel sale, SaleWord command, BidResult result) {

@@ -100,7 +100,10 @@ final class ProjectorTable extends VBox {
         }
     }
 
-    /** Gives all prices the width of the longest, so that no paddle seems to belong to an amount, and likewise the lots' numbers. */
+    /**
+     * Gives all prices the width of the longest, so that no paddle seems to belong to an amount, and likewise the lots'
+     * numbers.
+     */
     @Override
     protected void layoutChildren() {
         double width = rows.stream()

@@ -234,7 +234,8 @@ class CheckoutModelTest {
     void shouldAdviseTheMenusInsteadOfOptions(String rows, String advice, @TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("guests.csv"), rows.replace(';', '\n'));
 
-        assertThat(GuestImport.read(file, LotsFile.Hints.NONE, source.ledger(), GuestContacts.NONE).text())
+        assertThat(GuestImport.read(file, LotsFile.Hints.NONE, source.ledger(), GuestContacts.NONE)
+                        .text())
                 .contains(advice)
                 .doesNotContain("--");
     }

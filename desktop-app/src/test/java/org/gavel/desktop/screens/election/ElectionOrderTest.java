@@ -125,7 +125,10 @@ class ElectionOrderTest {
             seats = seats(cluster.presented());
             allowed.addAll(leaders(cluster.presented()));
             electionsBefore = cluster.presented().elections().all().size();
-            cluster.presented().accounts().all().forEach(group -> epochsBefore.put(group.auctionId(), lastEpoch(group)));
+            cluster.presented()
+                    .accounts()
+                    .all()
+                    .forEach(group -> epochsBefore.put(group.auctionId(), lastEpoch(group)));
         }
 
         void check(ClusterView view) {

@@ -63,7 +63,9 @@ class ImportModelTest {
         finish();
         model.assign(model.reading().columns().get(3), Meaning.FIXED_PRICE);
         finish();
-        assertThat(String.join("\n", model.errors())).contains("choose 'ignore' for 'fixed price'").doesNotContain("--");
+        assertThat(String.join("\n", model.errors()))
+                .contains("choose 'ignore' for 'fixed price'")
+                .doesNotContain("--");
     }
 
     @Test

@@ -414,7 +414,8 @@ final class Columns {
         } else {
             assigned.put(Meaning.QUANTITY, limit);
             notes.add("'" + limit.label() + "' was read as the number for sale; if it holds reserves, "
-                    + advice.make(List.of(option(limit, Meaning.RESERVE), option(Meaning.FIXED_PRICE, Meaning.IGNORE))));
+                    + advice.make(
+                            List.of(option(limit, Meaning.RESERVE), option(Meaning.FIXED_PRICE, Meaning.IGNORE))));
         }
     }
 
@@ -640,8 +641,7 @@ final class Columns {
     }
 
     private void askFor(Meaning meaning, List<Column> candidates) {
-        String example =
-                candidates.isEmpty() ? advice.choice("A", meaning) : option(candidates.get(0), meaning);
+        String example = candidates.isEmpty() ? advice.choice("A", meaning) : option(candidates.get(0), meaning);
         String remedy = "choose what each column holds, for example with " + example;
         List<Column> asked = candidates.isEmpty() ? all : candidates;
         if (header.firstRow() == 0) {

@@ -91,14 +91,17 @@ public record BidsSheet(List<List<Object>> rows) {
         Ledger people = ledger.unmerged();
         List<List<Object>> rows = new ArrayList<>();
         for (LedgerEntry entry : ledger.entries()) {
-            if (entry.change() instanceof Change.PaperBid bid && bid.hammer().saleId().equals(sale.saleId())) {
+            if (entry.change() instanceof Change.PaperBid bid
+                    && bid.hammer().saleId().equals(sale.saleId())) {
                 rows.add(Arrays.asList(
                         sale.saleId(),
                         bid.hammer().lot(),
                         null,
                         time(entry.atMs()),
                         "losing paper bid",
-                        people.guest(bid.bidder()).map(Guest::label).orElse("paddle " + bid.bidder().paddle()),
+                        people.guest(bid.bidder())
+                                .map(Guest::label)
+                                .orElse("paddle " + bid.bidder().paddle()),
                         new Amount(bid.cents(), sale.currency()),
                         sale.currency(),
                         ("clerk " + entry.author()).strip(),

@@ -219,7 +219,8 @@ public final class ExplainCommand extends ClientCommand {
             }
         }
         if (cluster.recalled().isEmpty()) {
-            throw new NoAnswerException("no node sent its election history; the nodes may be starting or overloaded, so try again");
+            throw new NoAnswerException(
+                    "no node sent its election history; the nodes may be starting or overloaded, so try again");
         }
         cluster.statuses().forEach(names::learn);
         List<String> unresponsive = status.nodes().stream()

@@ -72,7 +72,8 @@ public final class BreakRuleCommand implements Callable<Integer> {
         BrokenRule rule = rule();
         write(List.of()); // fails before the search if the file cannot be written
         if (seed == null && context.interactive()) {
-            context.lines().err("searching for a scenario that fails with '" + rule.name() + "'; this can take a minute");
+            context.lines()
+                    .err("searching for a scenario that fails with '" + rule.name() + "'; this can take a minute");
         }
         RuleSearch search = new RuleSearch(rule, scenario -> {});
         RuleFinding found = seed == null ? search.search() : search.repeat(seed);

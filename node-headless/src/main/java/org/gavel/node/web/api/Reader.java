@@ -148,7 +148,8 @@ final class Reader {
     }
 
     private void sendSaleIds(Round round) {
-        boolean isKnown = round.saleIds().equals(sentSaleIds) && round.awaitedIds().equals(sentAwaitedIds);
+        boolean isKnown =
+                round.saleIds().equals(sentSaleIds) && round.awaitedIds().equals(sentAwaitedIds);
         if (onlySale == null && !isKnown) {
             sentAwaitedIds = round.awaitedIds();
             sentSaleIds = round.saleIds();

@@ -162,7 +162,8 @@ export class Sales {
     this.#awaitedSinceMs = awaited.length ? Math.min(this.#awaitedSinceMs, this.#now()) : Infinity;
     for (const [id, sale] of this.byId) {
       if (ids?.includes(id)) continue;
-      if (awaited.includes(id)) Object.assign(sale, { connected: false, timeMs: this.#timeMs(sale), clockRunning: false });
+      if (awaited.includes(id))
+        Object.assign(sale, { connected: false, timeMs: this.#timeMs(sale), clockRunning: false });
       else this.byId.delete(id);
     }
   }

@@ -39,7 +39,8 @@ final class WholeSecondProvider extends FileSystemProvider {
     public Map<String, Object> readAttributes(Path path, String names, LinkOption... options) throws IOException {
         Map<String, Object> values = new HashMap<>(REAL.readAttributes(unwrap(path), names, options));
         values.computeIfPresent(
-                "creationTime", (name, time) -> FileTime.from(((FileTime) time).to(TimeUnit.SECONDS), TimeUnit.SECONDS));
+                "creationTime",
+                (name, time) -> FileTime.from(((FileTime) time).to(TimeUnit.SECONDS), TimeUnit.SECONDS));
         if (values.get("ino") instanceof Long inode) {
             // APFS never reuses an inode. Others do, so the exact creation time has to make it unique here.
             values.put("ino", inode ^ Fingerprint.createdUs(unwrap(path)));

@@ -119,8 +119,8 @@ public sealed interface DirectoryCommand extends RingCommand {
     }
 
     /**
-     * Records that enough nodes have accepted their assignment. The manager lets them elect only once this is committed, so
-     * none of them can have opened the auction before.
+     * Records that enough nodes have accepted their assignment. The manager lets them elect only once this is
+     * committed, so none of them can have opened the auction before.
      */
     record Elect(String auctionId) implements DirectoryCommand {
         @Override
