@@ -18,16 +18,19 @@ final class ClerkLine {
             + " · 17 Anna: names the paddle · #12 undo, close, withdraw, restore · /closes 21:30 · /help";
     private static final String TIMED_HELP = HELP.replace(" · 17 Anna", " · 17 max 200 · 17 buy · 17 Anna");
 
-    /** Matches the start of a command that a message quotes. */
-    private static final Pattern QUOTED_COMMAND = Pattern.compile(ClerkSyntax.allWords().stream()
+    /**
+     * Matches the place before a command that a message advises, in quotes or as an example. A message's first quote is
+     * what the clerk typed, and 'buy' and 'name' alone are parts of a line.
+     */
+    private static final Pattern ADVISED_COMMAND = Pattern.compile(ClerkSyntax.allWords().stream()
             .map(Pattern::quote)
-            .collect(Collectors.joining("|", "(?<!\\S)'(?=(?:help|", ")[' ])")));
+            .collect(Collectors.joining("|", "(?<= '|as in: |write: |like: )(?!buy'|name')(?=(?:help|", ")[' ])")));
 
     private ClerkLine() {}
 
     /** Rewrites the commands that a message advises. They are worded for a terminal, where no letter is a key. */
     static String withSlashes(String message) {
-        return QUOTED_COMMAND.matcher(message).replaceAll("'/");
+        return ADVISED_COMMAND.matcher(message).replaceAll("/");
     }
 
     /** Returns one line of help on what can be typed. */
@@ -57,7 +60,10 @@ final class ClerkLine {
      */
     static ClerkInput.Reading read(String typed, SaleModel sale, long askingCents) {
         try {
-            return ClerkInput.read(typed, sale.info(), askingCents, sale.money()::parse, sale.money()::format);
+            ClerkInput.Reading line =
+                    ClerkInput.read(typed, sale.info(), askingCents, sale.money()::parse, sale.money()::format);
+            // A doubt may begin with its advice.
+            return new ClerkInput.Reading(line.command(), withSlashes(" " + line.doubt()).substring(1), line.further());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(withSlashes(LedgerModel.sentence(e.getMessage())), e);
         }

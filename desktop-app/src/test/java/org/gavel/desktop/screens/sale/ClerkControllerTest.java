@@ -60,6 +60,13 @@ class ClerkControllerTest {
         assertThat(clerk.answer()).endsWith("did you mean '/pause'?");
         clerk.type("xylophone");
         assertThat(clerk.answer()).startsWith("'xylophone' is not").contains("'/help' lists them");
+        clerk.type("/bid");
+        assertThat(clerk.answer()).contains("as in: /bid 12 47 130");
+        clerk.type("/end 2");
+        assertThat(clerk.question().orElseThrow().text()).contains("'/sold', '/passed' or '/close 12'");
+        for (String same : List.of("'buy it' is not understood", "write 'buy' after the paddles, as in: #2 17 buy")) {
+            assertThat(ClerkLine.withSlashes(same)).isEqualTo(same);
+        }
         assertThat(ClerkLine.withSlashes("Lot 1 is open; enter 'sold' or 'close 1', as the lot's end is near"))
                 .isEqualTo("Lot 1 is open; enter '/sold' or '/close 1', as the lot's end is near");
     }
