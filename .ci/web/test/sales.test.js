@@ -211,6 +211,8 @@ test("a sale that has not answered a restarted server keeps its lots, and is not
   const reloaded = new Sales(() => nowMs);
   for (const sales of [known, reloaded]) sales.keepOnly([], ["s"]);
   assert.equal(known.find("s", "1").sale.connected, false);
+  known.setMe({ paddle: 23, lots: [] });
+  assert.deepEqual(known.me.lots, [{ saleId: "s", lot: "1", maximumCents: 8000 }]);
   assert.deepEqual([reloaded.isLoaded, reloaded.isStalled], [false, false]);
   nowMs = 4000;
   reloaded.keepOnly([], ["s"]);

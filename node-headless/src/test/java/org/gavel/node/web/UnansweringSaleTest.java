@@ -43,6 +43,7 @@ class UnansweringSaleTest {
                 assertThat(beat.getAsJsonArray("awaited"))
                         .extracting(JsonElement::getAsString)
                         .containsExactly(saleId);
+                assertThat(phone.get(API + "/sales").ok().get("awaited")).isEqualTo(beat.get("awaited"));
             }
         }
     }

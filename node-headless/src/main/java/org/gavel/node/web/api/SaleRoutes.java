@@ -1,6 +1,7 @@
 package org.gavel.node.web.api;
 
-import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.web.http.Body;
 import org.gavel.node.web.http.Call;
@@ -36,8 +37,11 @@ final class SaleRoutes {
     CompletableFuture<Reply> list(Call call) {
         return credentials.visitor(call).thenApply(visitor -> {
             cluster.requireKnown();
-            JsonArray sales = Json.array(model.sales(), sale -> Responses.sale(sale, model.timeMs(sale)));
-            return Reply.json(200, Json.object("sales", sales));
+            List<String> awaitedIds = model.awaitedSales();
+            JsonObject json =
+                    Json.object("sales", Json.array(model.sales(), sale -> Responses.sale(sale, model.timeMs(sale))));
+            Responses.addAwaited(json, awaitedIds);
+            return Reply.json(200, json);
         });
     }
 

@@ -120,7 +120,7 @@ final class FollowedSales {
         return Optional.of(lost);
     }
 
-    /** Returns the IDs of the running sales that have no view yet. */
+    /** Returns the IDs of the sales whose first view may still come. */
     List<String> awaited() {
         return awaited;
     }

@@ -38,7 +38,7 @@ public interface WebModel {
     List<SaleView> sales();
 
     /**
-     * Returns the IDs of the running sales that have not answered this node yet, as while they have no quorum. Read
+     * Returns the IDs of the sales that have not answered this node yet, as while they have no quorum. Read
      * them before {@link #sales}, so that a sale which arrives in between is in at least one of the lists.
      */
     List<String> awaitedSales();

@@ -58,6 +58,8 @@ export class Sales {
   byId = new Map();
   /** @type {string[] | undefined} The sales that exist, which may not all have arrived. */
   #ids;
+  /** @type {string[]} The sales that have not answered the server yet. */
+  #awaited = [];
   /** Since when the server has been waiting for a sale's first answer. */
   #awaitedSinceMs = Infinity;
   /** @type {Me | undefined} */
@@ -159,6 +161,7 @@ export class Sales {
    */
   keepOnly(ids, awaited = []) {
     this.#ids = ids && [...ids, ...awaited];
+    this.#awaited = awaited;
     this.#awaitedSinceMs = awaited.length ? Math.min(this.#awaitedSinceMs, this.#now()) : Infinity;
     for (const [id, sale] of this.byId) {
       if (ids?.includes(id)) continue;
@@ -170,6 +173,13 @@ export class Sales {
 
   /** @param {Me} [me] */
   setMe(me) {
+    // The server knows the guest's lots only in the sales that have answered it.
+    if (me && me.paddle === this.me?.paddle) {
+      const { lots } = me;
+      const isMissing = (/** @type {string} */ id) =>
+        this.#awaited.includes(id) && lots.every((one) => one.saleId !== id);
+      me = { ...me, lots: [...lots, ...this.me.lots.filter(({ saleId }) => isMissing(saleId))] };
+    }
     this.me = me;
     this.#mine = new Map(me?.lots.map((one) => [lotKey(one.saleId, one.lot), one.maximumCents ?? 0]));
     const purchases = me?.bills?.flatMap((bill) => bill.purchases);

@@ -50,6 +50,7 @@ final class FakeModel implements WebModel {
             Set.of(),
             new EventView.Welcome("Gala", ContactRequest.NONE, false, Locale.GERMANY));
     volatile List<SaleView> sales = List.of(sale(SALE, 3));
+    volatile List<String> awaitedSales = List.of();
     volatile long maximumCents = 50_00;
     /** If this is set, it replaces the usual account. */
     volatile Account account;
@@ -139,7 +140,7 @@ final class FakeModel implements WebModel {
 
     @Override
     public List<String> awaitedSales() {
-        return List.of();
+        return awaitedSales;
     }
 
     @Override

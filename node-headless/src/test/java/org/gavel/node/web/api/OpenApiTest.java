@@ -111,6 +111,7 @@ class OpenApiTest {
     }
 
     private void succeed() throws Exception {
+        server.model.awaitedSales = List.of("silent-1");
         for (String path : List.of("/", "/assets/1/index.html", API + "/openapi.json", API + "/event")) {
             assertThat(server.stranger.get(path).status()).as(path).isEqualTo(200);
         }
