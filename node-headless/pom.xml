@@ -80,6 +80,7 @@
               <target>
                 <java classname="org.gavel.node.verification.mutation.compiler.BrokenRulesBuild" fork="true" failonerror="true" classpathref="maven.compile.classpath">
                   <jvmarg value="-XX:TieredStopAtLevel=1"/>
+                  <jvmarg value="-XX:+UseSerialGC"/>
                   <arg file="${project.basedir}/.."/>
                   <arg file="${project.build.outputDirectory}"/>
                 </java>
