@@ -63,7 +63,8 @@ final class ClerkLine {
             ClerkInput.Reading line =
                     ClerkInput.read(typed, sale.info(), askingCents, sale.money()::parse, sale.money()::format);
             // A doubt may begin with its advice.
-            return new ClerkInput.Reading(line.command(), withSlashes(" " + line.doubt()).substring(1), line.further());
+            return new ClerkInput.Reading(
+                    line.command(), withSlashes(" " + line.doubt()).substring(1), line.further());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(withSlashes(LedgerModel.sentence(e.getMessage())), e);
         }

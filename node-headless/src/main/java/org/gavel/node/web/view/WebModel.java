@@ -38,8 +38,8 @@ public interface WebModel {
     List<SaleView> sales();
 
     /**
-     * Returns the IDs of the sales that have not answered this node yet, as while they have no quorum. Read
-     * them before {@link #sales}, so that a sale which arrives in between is in at least one of the lists.
+     * Returns the IDs of the sales that have not answered this node yet, as while they have no quorum. Read them before
+     * {@link #sales}, so that a sale which arrives in between is in at least one of the lists.
      */
     List<String> awaitedSales();
 
