@@ -24,7 +24,7 @@ import org.gavel.protocol.wire.Worded;
 public record HigherIds(Map<Uid, Reason> reasons) {
     public static final HigherIds NONE = new HigherIds(Map.of());
 
-    /** More nodes with the same reason are counted instead of named. */
+    /** More nodes with the same reason are not named. */
     private static final int NAMED_MAX = 2;
 
     /** Why a node did not win. The most surprising reasons come first. */
@@ -47,6 +47,11 @@ public record HigherIds(Map<Uid, Reason> reasons) {
         Reason(String ofOne, String ofMany) {
             this.ofOne = ofOne;
             this.ofMany = ofMany;
+        }
+
+        /** An election records its members only. An outsider that has died since may have left no trace. */
+        private boolean isCountable() {
+            return this != OUTSIDE_AUCTION && this != OUTSIDE_RING && this != NO_CANDIDATE;
         }
     }
 
@@ -119,8 +124,9 @@ public record HigherIds(Map<Uid, Reason> reasons) {
     }
 
     private static String clause(List<Uid> nodes, Reason reason, boolean brief, Function<Uid, String> names) {
+        String several = brief ? "several" : "Several";
         String subject = nodes.size() > NAMED_MAX
-                ? nodes.size() + " nodes"
+                ? (reason.isCountable() ? Integer.toString(nodes.size()) : several) + " nodes"
                 : nodes.stream().map(names).collect(Collectors.joining(" and "));
         return nodes.size() == 1
                 ? subject + (brief ? " " : " has a higher ID but ") + reason.ofOne
