@@ -28,12 +28,12 @@ public final class Dialogs {
 
     /** Shows it, of something that cannot be taken back; a stray Enter or Escape changes nothing. */
     public static Overlay confirm(Desk desk, Question question, Runnable go) {
-        return showDangerous(desk, Form.of(question, Labels.wrapping(ReadingOrder.leftToRight(question.words())), go));
+        return showDangerous(desk, Form.of(desk, question, Labels.wrapping(ReadingOrder.leftToRight(question.words())), go));
     }
 
     /** Asks the same way, with controls of the caller's below the question, and returns the button that agrees. */
     public static Button confirm(Desk desk, Question question, Node controls, Runnable go) {
-        Form form = Form.of(question, new VBox(12, Labels.wrapping(ReadingOrder.leftToRight(question.words())), controls), go);
+        Form form = Form.of(desk, question, new VBox(12, Labels.wrapping(ReadingOrder.leftToRight(question.words())), controls), go);
         showDangerous(desk, form);
         return form.yes();
     }
@@ -48,7 +48,7 @@ public final class Dialogs {
 
     /** Asks with controls of the caller's below the question. Enter agrees in a form with a number, and otherwise only on the button, which is returned. */
     public static Button ask(Desk desk, Question question, Node controls, Runnable go) {
-        Form form = Form.of(question, new VBox(12, Labels.wrapping(question.words()), controls), go);
+        Form form = Form.of(desk, question, new VBox(12, Labels.wrapping(question.words()), controls), go);
         if (controls.lookup(".number-field") == null) {
             form.yes().getStyleClass().add("accent");
         } else {
@@ -68,7 +68,7 @@ public final class Dialogs {
         Predicate<String> isToldOf, Consumer<String> chosen) {
         Label message = Labels.of("", "field-message");
         Node content = new VBox(8, Labels.wrapping(question.words()), field, message);
-        Form form = Form.of(question, content, () -> chosen.accept(field.getText()));
+        Form form = Form.of(desk, question, content, () -> chosen.accept(field.getText()));
         Runnable validate = () -> {
             String wrong = complaint.apply(field.getText());
             message.setText(isToldOf.test(field.getText()) ? wrong : "");
@@ -81,11 +81,15 @@ public final class Dialogs {
     }
 
     private record Form(Overlay overlay, Button no, Button yes) {
-        static Form of(Question question, Node content, Runnable go) {
+        static Form of(Desk desk, Question question, Node content, Runnable go) {
+            Overlays overlays = desk.overlays();
+            Overlay earlier = overlays.submitted();
+            Runnable cancel = earlier == null ? () -> { } : () -> overlays.show(earlier);
             Overlay overlay = new Overlay(question.id(), question.header(), content, WIDTH_EM);
-            Button no = overlay.addButton(question.no(), () -> { });
+            overlay.setOnEscape(cancel);
+            Button no = overlay.addButton(question.no(), cancel);
             no.setId(Ids.no(question.id()));
-            Button yes = overlay.addButton(question.yes(), go);
+            Button yes = overlay.addButton(question.yes(), () -> overlays.submit(earlier, go));
             yes.setId(Ids.yes(question.id()));
             return new Form(overlay, no, yes);
         }

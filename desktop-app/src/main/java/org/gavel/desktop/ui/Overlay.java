@@ -95,11 +95,12 @@ public final class Overlay extends VBox {
     }
 
     /** Sets a callback that runs after Esc has closed the overlay. */
-    public void setOnEscape(Runnable callback) {
+    void setOnEscape(Runnable callback) {
         onEscape = callback;
     }
 
-    void setDismiss(Runnable removeFromWindow) {
+    void open(Runnable removeFromWindow) {
+        closed = false;
         dismiss = removeFromWindow;
     }
 

@@ -30,6 +30,8 @@ public final class Overlays {
     private Node returnFocus;
     /** The key that closed an overlay and is still down, or null. Its repeats must not reach what lay behind. */
     private KeyCode heldKey;
+    /** The form whose action is running, or null. */
+    private Overlay submitted;
 
     /**
      * @param root the root of a scene
@@ -48,7 +50,7 @@ public final class Overlays {
             returnFocus = root.getScene().getFocusOwner();
         }
         ModalPane layer = layerFor(overlay);
-        overlay.setDismiss(() -> remove(overlay, layer));
+        overlay.open(() -> remove(overlay, layer));
         stack.add(overlay);
         open.set(true);
         root.getChildren().add(layer);
@@ -57,6 +59,25 @@ public final class Overlays {
         layer.show(overlay);
         layer.applyCss();
         overlay.takeFocus();
+    }
+
+    /**
+     * Runs the action of a form that has closed. If the action asks a question and the user cancels that, the form
+     * returns with what was typed. The action must therefore ask before it changes anything.
+     */
+    public void submit(Overlay form, Runnable action) {
+        Overlay outer = submitted;
+        submitted = form;
+        try {
+            action.run();
+        } finally {
+            submitted = outer;
+        }
+    }
+
+    /** Returns the form whose action is running, or null. */
+    Overlay submitted() {
+        return submitted;
     }
 
     /** Is true while at least one overlay is shown. */

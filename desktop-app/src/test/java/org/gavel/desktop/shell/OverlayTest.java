@@ -17,6 +17,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.stage.Window;
+import org.gavel.desktop.screens.ledger.FormDialog;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
@@ -35,6 +36,7 @@ import org.testfx.api.FxRobot;
 @Tag("long")
 class OverlayTest {
     private static final String QUESTION = "test-question";
+    private static final String FORM = "test-form";
     private static final String NODE = Ids.Cluster.node(Statuses.uid(2));
 
     private final FxRobot robot = new FxRobot();
@@ -139,6 +141,39 @@ class OverlayTest {
         robot.push(KeyCode.ENTER);
         TestWindow.await("the name is accepted", () -> answers.equals(List.of("Anna")));
         assertThat(focus()).isEqualTo(NODE);
+    }
+
+    @Test
+    void shouldBringBackAFormWhenAQuestionAfterItIsCancelled() {
+        TestWindow.run(() -> {
+            FormDialog form = new FormDialog(FORM, "Correct lot 1", "");
+            TextField price = form.field("price", "Price", "");
+            Runnable askForName = () -> FieldQuestion.name(desk, name -> answers.add(price.getText()));
+            Dialogs.Question doubt = new Dialogs.Question(QUESTION, "Correct it?", "It is paid.", "Yes", "No");
+            form.show(desk, "Correct it", () -> () -> Dialogs.confirm(desk, doubt, askForName));
+        });
+        robot.write("130").push(KeyCode.ENTER);
+        press(Ids.no(QUESTION));
+        assertThat(isShown(FORM)).as("after Cancel").isTrue();
+        assertThat(focus()).isEqualTo(FORM + "-price");
+
+        robot.push(KeyCode.ENTER);
+        press(Ids.yes(QUESTION));
+        robot.push(KeyCode.ESCAPE);
+        assertThat(isShown(FORM)).as("after Esc in a second question").isTrue();
+
+        robot.push(KeyCode.ENTER);
+        press(Ids.yes(QUESTION));
+        press(Ids.yes(Ids.NAME_QUESTION));
+        assertThat(answers).containsExactly("130");
+        confirm();
+        robot.push(KeyCode.ESCAPE);
+        assertThat(isShown(FORM)).as("after a question of its own").isFalse();
+        assertThat(focus()).isEqualTo(NODE);
+    }
+
+    private void press(String button) {
+        TestWindow.run(window.find(button, Button.class)::fire);
     }
 
     @Test

@@ -137,7 +137,7 @@ public final class FormDialog {
     public void show(Desk desk, String verb, Supplier<Runnable> read) {
         content.getChildren().add(message);
         overlay.addButton("Cancel", () -> {}).setId(Ids.no(id));
-        Button accept = overlay.addButton(verb, () -> read.get().run());
+        Button accept = overlay.addButton(verb, () -> desk.overlays().submit(overlay, read.get()));
         accept.setId(Ids.yes(id));
         overlay.setDefault(accept);
         accept.setDisable(mistake(read).isPresent());

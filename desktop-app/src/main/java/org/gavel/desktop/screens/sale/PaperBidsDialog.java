@@ -10,10 +10,8 @@ import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.ledger.FormDialog;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.desktop.ui.Ids;
-import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Notice;
-import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.prompts.PaperBids;
@@ -52,22 +50,13 @@ final class PaperBidsDialog {
                         mistakes.isEmpty() ? "" : mistakes.get(0).sentence());
             }
             Runnable record = () -> desk.feeds().withClerkName(() -> record(desk, source, sale, typed.getText()));
-            return bids.doubts().isEmpty()
-                    ? record
-                    : () -> confirm(desk, bids.doubts(), record, () -> show(desk, source, sale, typed.getText()));
+            return bids.doubts().isEmpty() ? record : () -> Dialogs.confirm(desk, question(bids.doubts()), record);
         });
     }
 
-    private static void confirm(Desk desk, List<String> doubts, Runnable record, Runnable back) {
-        Overlay question = new Overlay(
-                ID + "-doubts",
-                "Record them anyway?",
-                Labels.wrapping(ReadingOrder.leftToRight(String.join("\n", doubts))),
-                WIDTH_EM);
-        question.setDefault(question.addButton("Back to the bids", back));
-        question.setOnEscape(back);
-        question.addButton("Record them", record).setId(Ids.yes(question.getId()));
-        desk.overlays().show(question);
+    private static Dialogs.Question question(List<String> doubts) {
+        return new Dialogs.Question(
+                ID + "-doubts", "Record them anyway?", String.join("\n", doubts), "Record them", "Back to the bids");
     }
 
     /** Compares the bids with the latest results. After a failure, the dialog returns with the same text. */
