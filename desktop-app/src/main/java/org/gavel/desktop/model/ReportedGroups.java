@@ -72,7 +72,12 @@ final class ReportedGroups {
                 uids(members, node -> true),
                 of(members.stream().map(NodeView::status), part).claimants(),
                 uids(members, node -> node.health().isLiving()),
-                uids(members, node -> ClusterModel.isOverdue(node.status(), node.seenMsAgo())));
+                uids(members, node -> ClusterModel.isOverdue(node.status(), node.seenMsAgo())),
+                members.stream()
+                        .flatMap(node -> part.apply(node.status()).stream())
+                        .mapToLong(GroupReport::epoch)
+                        .max()
+                        .orElse(Long.MAX_VALUE));
     }
 
     private static Set<Uid> uids(List<NodeView> nodes, Predicate<NodeView> wanted) {

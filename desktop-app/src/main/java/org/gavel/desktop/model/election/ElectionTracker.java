@@ -43,10 +43,15 @@ public final class ElectionTracker {
     private final Deque<TraceEvent> verdicts = new ArrayDeque<>();
 
     /** The leaders whose failure would begin an election. */
-    private final Map<Long, Uid> leaders = new HashMap<>();
+    private final Map<Long, Term> terms = new HashMap<>();
 
     private Map<Long, Office> offices = Map.of();
     private long lastId;
+
+    /** A leader, with the epoch in which it became known. */
+    record Term(Uid leader, long epoch) {
+        static final Term UNKNOWN = new Term(Uid.NOBODY, Long.MAX_VALUE);
+    }
 
     /** Takes in an event that has just happened. */
     public void add(TraceEvent event, long nowMs) {
@@ -83,7 +88,8 @@ public final class ElectionTracker {
             if (event.showsCrash()) {
                 // The crash is shown before the suspicion that it causes. Mere silence often clears up, so it waits.
                 offices.forEach((group, office) -> {
-                    if (office.isHeldBy(event.subject()) && event.subject().equals(leaders.get(group))) {
+                    if (office.isHeldBy(event.subject())
+                            && event.subject().equals(term(group).leader())) {
                         // An attempt that began while the leader was still serving has nothing to do with its crash.
                         last(group, false)
                                 .filter(earlier -> nowMs - earlier.openedMs() > SAME_FAILURE_MS)
@@ -112,7 +118,7 @@ public final class ElectionTracker {
         Succession record = report.succession();
         // A winner that has been restarted knows only its predecessor's epoch.
         Uid former = record.former().isNobody() && record.adoptedIndex() != 0
-                ? leaders.getOrDefault(group, Uid.NOBODY)
+                ? term(group).leader()
                 : record.former();
         List<TraceEvent> later = List.of();
         if (last(group, false).isPresent() || !former.isNobody() && !former.equals(record.leader())) {
@@ -123,7 +129,7 @@ public final class ElectionTracker {
                 addVerdictsTo(election, nowMs);
             }
         }
-        leaders.put(group, record.leader());
+        terms.put(group, new Term(record.leader(), record.epoch()));
         long atMs = ElectionAccounts.servedAtMs(report);
         forgetVerdicts(record.leader(), atMs);
         // A leader that stepped down in an earlier term may end this one in another way.
@@ -144,10 +150,14 @@ public final class ElectionTracker {
         boolean bootstrap = event.group() == Links.NODE_GROUP;
         long group = bootstrap ? Links.RING_GROUP : event.group();
         Optional<TrackedElection> over = last(group, true).filter(election -> election.covers(event));
-        if (over.isPresent() || bootstrap && leaders.containsKey(group)) {
+        if (over.isPresent() || bootstrap && terms.containsKey(group)) {
             return over;
         }
         return opens ? Optional.of(running(group, nowMs)) : last(group, false);
+    }
+
+    private Term term(long group) {
+        return terms.getOrDefault(group, Term.UNKNOWN);
     }
 
     private Optional<TrackedElection> last(long group, boolean finished) {
@@ -162,7 +172,7 @@ public final class ElectionTracker {
             TrackedElection opened = new TrackedElection(
                     ++lastId,
                     group,
-                    leaders.getOrDefault(group, Uid.NOBODY),
+                    term(group),
                     offices.getOrDefault(group, Office.UNKNOWN).living(),
                     nowMs);
             addVerdictsTo(opened, nowMs);
@@ -189,7 +199,7 @@ public final class ElectionTracker {
         for (long group : offices.keySet()) {
             if (!current.containsKey(group)) {
                 // The auction is over or the power is off, so no later leader succeeds this one.
-                leaders.remove(group);
+                terms.remove(group);
                 last(group, false).ifPresent(elections::remove);
             }
         }
@@ -200,7 +210,7 @@ public final class ElectionTracker {
     }
 
     private void compare(long group, Office before, Office office, long nowMs) {
-        Uid known = leaders.getOrDefault(group, Uid.NOBODY);
+        Uid known = term(group).leader();
         if (before.isHeldBy(known)
                 && !office.living().contains(known)
                 && office.members().contains(known)) {
@@ -212,7 +222,7 @@ public final class ElectionTracker {
             if (risen && !node.equals(known) && before.overdue().contains(node)) {
                 // It was elected while the app could not hear it. That election is over, and was not the one seen here.
                 last(group, false).ifPresent(elections::remove);
-                leaders.put(group, node);
+                terms.put(group, new Term(node, office.epoch()));
             } else if (risen
                     && !node.equals(known)
                     && (!known.isNobody() || last(group, false).isPresent())) {
@@ -226,13 +236,13 @@ public final class ElectionTracker {
         boolean replaced = last(group, true)
                         .filter(over -> over.former().equals(office.holder()))
                         .isPresent()
-                && leaders.containsKey(group);
+                && terms.containsKey(group);
         if (quiet
                 && !replaced
                 && last(group, false).isEmpty()
                 && !office.isHeldBy(known)
                 && !office.holder().isNobody()) {
-            leaders.put(group, office.holder());
+            terms.put(group, new Term(office.holder(), office.epoch()));
         }
     }
 
@@ -246,7 +256,7 @@ public final class ElectionTracker {
         if (office.isHeldBy(election.claimant())) {
             if (nowMs - election.claimedMs() >= PATIENCE_MS) {
                 elections.remove(election);
-                leaders.put(election.group(), election.claimant());
+                terms.put(election.group(), new Term(election.claimant(), office.epoch()));
             }
         } else if ((office.members().isEmpty() || !office.holder().isNobody())
                 && nowMs - election.activeMs() >= PATIENCE_MS) {
@@ -258,7 +268,7 @@ public final class ElectionTracker {
     public void clear() {
         elections.clear();
         verdicts.clear();
-        leaders.clear();
+        terms.clear();
         offices = Map.of();
     }
 }

@@ -19,6 +19,7 @@ final class TrackedElection {
     private final long id;
     private final long group;
     private final Set<Uid> members;
+    private final long epochBefore;
     private final long openedMs;
     private final List<TraceEvent> events = new ArrayList<>();
     private Uid former;
@@ -31,10 +32,11 @@ final class TrackedElection {
     private long activeMs;
     private ElectionScript script;
 
-    TrackedElection(long id, long group, Uid former, Set<Uid> members, long nowMs) {
+    TrackedElection(long id, long group, ElectionTracker.Term before, Set<Uid> members, long nowMs) {
         this.id = id;
         this.group = group;
-        this.former = former;
+        former = before.leader();
+        epochBefore = before.epoch();
         this.members = members;
         openedMs = nowMs;
         activeMs = nowMs;
@@ -140,7 +142,7 @@ final class TrackedElection {
     ElectionScript script(Names names) {
         if (script == null) {
             script = new ScriptWriter(new ElectionEvidence(group, former, leader, events), names)
-                    .script(id, auctionId, members, claimant, endedMs);
+                    .script(id, auctionId, members, claimant, epochBefore, endedMs);
         }
         return script;
     }

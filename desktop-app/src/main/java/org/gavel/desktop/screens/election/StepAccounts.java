@@ -55,32 +55,34 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
                         : newEpoch(account).isPresent());
     }
 
-    /** Returns the epoch in which a nominee says that it leads. The previous leader may mean its old one. */
+    /** Returns the epoch in which a member says that it leads, if that has begun with this election. */
     private Optional<Long> newEpoch(GroupAccount account) {
         return account.members().stream()
-                .filter(member -> script.nominees().contains(member.uid())
-                        && !member.uid().equals(script.former()))
-                .flatMap(member -> member.log().stream())
-                .filter(log -> LEADING.contains(log.role()))
-                .map(LogStatus::epoch)
+                .flatMap(member -> member.log().stream()
+                        .filter(log -> LEADING.contains(log.role()))
+                        .map(LogStatus::epoch)
+                        .filter(epoch -> member.uid().equals(script.former())
+                                ? epoch > script.epochBefore() && member.presence() == NodePresence.RESPONDING
+                                : script.nominees().contains(member.uid())))
                 .max(Long::compare);
     }
 
     /** The earlier voters elected the winner, if the app saw them. A step at which a quorum was missing stays so. */
     private GroupAccount rewind(GroupAccount now, Accounts origin) {
         return Stream.concat(origin.all().filter(this::isElecting), Stream.of(now))
-                .map(before -> withVotersOf(before, now))
+                .map(before -> withVotersOf(before, now, isDecided ? GroupState.SERVING : GroupState.ELECTING))
                 .filter(account -> !account.lacksQuorum())
                 .findFirst()
-                .orElse(now);
+                .orElseGet(
+                        () -> isDecided || newEpoch(now).isEmpty() ? now : withVotersOf(now, now, GroupState.PAUSED));
     }
 
-    private GroupAccount withVotersOf(GroupAccount before, GroupAccount now) {
+    private GroupAccount withVotersOf(GroupAccount before, GroupAccount now, GroupState state) {
         return new GroupAccount(
                 now.auctionId(),
                 now.group(),
                 now.title(),
-                isDecided ? GroupState.SERVING : GroupState.ELECTING,
+                state,
                 isDecided ? script.leader() : Uid.NOBODY,
                 before.members().stream().map(member -> member(member, now)).toList(),
                 before.needed(),

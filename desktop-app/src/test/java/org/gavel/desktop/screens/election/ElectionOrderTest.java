@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -41,6 +42,40 @@ class ElectionOrderTest {
     @Tag("release")
     void shouldNeverShowTheNewLeaderBeforeItsPromisesInManyElections() {
         LongStream.range(COMBINATIONS, 5 * COMBINATIONS).forEach(ElectionOrderTest::check);
+    }
+
+    @Test
+    void shouldNotShowAReElectedLeadersNewEntriesBeforeItsLastStep() {
+        LongStream.range(0, 2).forEach(ElectionOrderTest::checkReElection);
+    }
+
+    private static void checkReElection(long seed) {
+        try (SteppedCluster cluster = new SteppedCluster(seed, 5)) {
+            cluster.pass(2_500);
+            cluster.distort(lateEvents());
+            cluster.player().pace(Pace.FAST);
+            long before = Frames.lastEpoch(cluster.presented().accounts().ring());
+            cluster.onEachFrame(view -> cluster.player()
+                    .current()
+                    .map(playback -> playback.step().stage())
+                    .filter(stage -> stage != Stage.LEADER)
+                    .ifPresent(
+                            stage -> assertThat(Frames.lastEpoch(view.accounts().ring()))
+                                    .as("seed %d: the highest epoch of an entry in %s", seed, stage)
+                                    .isLessThanOrEqualTo(before)));
+            // The others have no quorum until the manager is back, and its ID is still the highest.
+            List<SimulatedNode> down = cluster.call(world -> world.nodes().stream()
+                    .sorted(Comparator.comparing(SimulatedNode::uid).reversed())
+                    .limit(4)
+                    .toList());
+            cluster.run(world -> down.forEach(SimulatedNode::kill));
+            cluster.pass(2_000);
+            cluster.run(world -> down.forEach(node -> world.restart(node, false, true)));
+            cluster.until("a re-election is shown", () -> cluster.player()
+                    .outcome()
+                    .filter(outcome -> outcome.script().isReElection())
+                    .isPresent());
+        }
     }
 
     private static void check(long seed) {

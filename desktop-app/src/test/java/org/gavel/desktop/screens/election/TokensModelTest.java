@@ -33,7 +33,20 @@ class TokensModelTest {
                 .steps();
         Set<Uid> none = Set.of();
         Playback playback = new Playback(new ElectionScript(
-                1, GROUP, "lamp-1", null, Uid.NOBODY, Uid.NOBODY, none, none, none, Set.of(LOW, HIGH), null, 0, steps));
+                1,
+                GROUP,
+                "lamp-1",
+                null,
+                Uid.NOBODY,
+                Uid.NOBODY,
+                none,
+                none,
+                none,
+                Set.of(LOW, HIGH),
+                null,
+                0,
+                0,
+                steps));
         playback.goTo(steps.size() - 1);
         return TokensModel.of(playback, ClusterView.EMPTY);
     }
