@@ -83,13 +83,13 @@ public final class Dialogs {
     private record Form(Overlay overlay, Button no, Button yes) {
         static Form of(Desk desk, Question question, Node content, Runnable go) {
             Overlays overlays = desk.overlays();
-            Overlay earlier = overlays.submitted();
-            Runnable cancel = earlier == null ? () -> { } : () -> overlays.show(earlier);
+            Overlay submitted = overlays.submitted();
+            Runnable cancel = submitted == null ? () -> { } : () -> overlays.show(submitted);
             Overlay overlay = new Overlay(question.id(), question.header(), content, WIDTH_EM);
             overlay.setOnEscape(cancel);
             Button no = overlay.addButton(question.no(), cancel);
             no.setId(Ids.no(question.id()));
-            Button yes = overlay.addButton(question.yes(), () -> overlays.submit(earlier, go));
+            Button yes = overlay.addButton(question.yes(), () -> overlays.submit(submitted, go));
             yes.setId(Ids.yes(question.id()));
             return new Form(overlay, no, yes);
         }

@@ -12,6 +12,7 @@ import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
@@ -168,8 +169,27 @@ class OverlayTest {
         assertThat(answers).containsExactly("130");
         confirm();
         robot.push(KeyCode.ESCAPE);
-        assertThat(isShown(FORM)).as("after a question of its own").isFalse();
+        assertThat(isShown(FORM)).as("after an unrelated question").isFalse();
         assertThat(focus()).isEqualTo(NODE);
+    }
+
+    @Test
+    void shouldKeepAFormThatHasBecomeInvalidWithoutAKey() {
+        TestWindow.run(() -> {
+            FormDialog form = new FormDialog(FORM, "Add a guest", "");
+            form.field("paddle", "Paddle", "17");
+            form.show(desk, "Add the guest", () -> {
+                if (!answers.isEmpty()) {
+                    throw new IllegalArgumentException("paddle 17 is taken");
+                }
+                return () -> answers.add("this desk");
+            });
+        });
+        answers.add("another desk");
+        press(Ids.yes(FORM));
+        assertThat(TestWindow.call(() -> ((Label) scene.lookup("#" + FORM + " .field-message")).getText()))
+                .startsWith("Paddle 17 is taken");
+        assertThat(answers).containsExactly("another desk");
     }
 
     private void press(String button) {

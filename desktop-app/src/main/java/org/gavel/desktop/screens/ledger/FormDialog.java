@@ -137,9 +137,8 @@ public final class FormDialog {
     public void show(Desk desk, String verb, Supplier<Runnable> read) {
         content.getChildren().add(message);
         overlay.addButton("Cancel", () -> {}).setId(Ids.no(id));
-        Button accept = overlay.addButton(verb, () -> desk.overlays().submit(overlay, read.get()));
+        Button accept = overlay.addSubmitButton(verb, () -> accept(desk, read));
         accept.setId(Ids.yes(id));
-        overlay.setDefault(accept);
         accept.setDisable(mistake(read).isPresent());
         validate = () -> {
             Optional<String> mistake = mistake(read);
@@ -147,6 +146,15 @@ public final class FormDialog {
             accept.setDisable(mistake.isPresent());
         };
         desk.overlays().show(overlay);
+    }
+
+    /** Another desk may have made the fields invalid since the last key. The form then stays open and says why. */
+    private void accept(Desk desk, Supplier<Runnable> read) {
+        validate.run();
+        if (mistake(read).isEmpty()) {
+            overlay.close();
+            desk.overlays().submit(overlay, read.get());
+        }
     }
 
     /** Keeps the dialog from being accepted while one of these fields is empty, without showing a message. */
