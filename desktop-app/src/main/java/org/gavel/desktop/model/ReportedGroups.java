@@ -77,7 +77,7 @@ final class ReportedGroups {
                         .flatMap(node -> part.apply(node.status()).stream())
                         .mapToLong(GroupReport::epoch)
                         .max()
-                        .orElse(Long.MAX_VALUE));
+                        .orElse(0));
     }
 
     private static Set<Uid> uids(List<NodeView> nodes, Predicate<NodeView> wanted) {

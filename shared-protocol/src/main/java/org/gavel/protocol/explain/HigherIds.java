@@ -24,7 +24,7 @@ import org.gavel.protocol.wire.Worded;
 public record HigherIds(Map<Uid, Reason> reasons) {
     public static final HigherIds NONE = new HigherIds(Map.of());
 
-    /** More nodes with the same reason are not named. */
+    /** Nodes that share a reason are named only up to this number. */
     private static final int NAMED_MAX = 2;
 
     /** Why a node did not win. The most surprising reasons come first. */

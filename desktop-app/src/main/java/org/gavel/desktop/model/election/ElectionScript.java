@@ -23,7 +23,7 @@ import org.gavel.protocol.link.Links;
  * @param relays the nodes that passed tokens on without being candidates
  * @param members the living nodes of the group just before the election
  * @param nomination the winner's nomination, or null if it has not been reported
- * @param epochBefore the last known epoch of the previous leader
+ * @param formerEpoch the last known epoch of the previous leader, or 0
  * @param endedMs when the new leader began to serve, on the feed's clock
  * @param steps at least one step; those of a finished election end with {@link Stage#LEADER}
  */
@@ -39,7 +39,7 @@ public record ElectionScript(
         Set<Uid> relays,
         Set<Uid> members,
         Nomination nomination,
-        long epochBefore,
+        long formerEpoch,
         long endedMs,
         List<Step> steps) {
     public boolean isFinished() {

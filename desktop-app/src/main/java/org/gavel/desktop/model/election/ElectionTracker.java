@@ -42,15 +42,15 @@ public final class ElectionTracker {
     private final List<TrackedElection> elections = new ArrayList<>();
     private final Deque<TraceEvent> verdicts = new ArrayDeque<>();
 
-    /** The leaders whose failure would begin an election. */
+    /** The current term of each group. Its leader's failure would begin an election. */
     private final Map<Long, Term> terms = new HashMap<>();
 
     private Map<Long, Office> offices = Map.of();
     private long lastId;
 
-    /** A leader, with the epoch in which it became known. */
+    /** A leader, and its epoch when the app learned of it. */
     record Term(Uid leader, long epoch) {
-        static final Term UNKNOWN = new Term(Uid.NOBODY, Long.MAX_VALUE);
+        static final Term UNKNOWN = new Term(Uid.NOBODY, 0);
     }
 
     /** Takes in an event that has just happened. */

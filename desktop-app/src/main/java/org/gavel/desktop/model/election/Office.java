@@ -11,11 +11,11 @@ import org.gavel.protocol.identity.Uid;
  * @param claimants the members whose last status says that they lead
  * @param living the members that are alive
  * @param overdue the members whose last status is older than a heartbeat
- * @param epoch the highest epoch that a member reports
+ * @param epoch the highest epoch that a member reports, or 0
  */
 public record Office(
         String auctionId, Set<Uid> members, Set<Uid> claimants, Set<Uid> living, Set<Uid> overdue, long epoch) {
-    static final Office UNKNOWN = new Office("", Set.of(), Set.of(), Set.of(), Set.of(), Long.MAX_VALUE);
+    static final Office UNKNOWN = new Office("", Set.of(), Set.of(), Set.of(), Set.of(), 0);
 
     /** Returns whether the node is alive and says that it leads. */
     boolean isHeldBy(Uid node) {

@@ -66,7 +66,7 @@ public final class ScriptWriter {
     }
 
     /** Returns the script. The claimant is a node whose status says that it leads, or NOBODY. */
-    ElectionScript script(long id, String auctionId, Set<Uid> members, Uid claimant, long epochBefore, long endedMs) {
+    ElectionScript script(long id, String auctionId, Set<Uid> members, Uid claimant, long formerEpoch, long endedMs) {
         Set<Uid> hidden = new HashSet<>(nominees);
         hidden.add(claimant);
         hidden.add(evidence.leader());
@@ -84,7 +84,7 @@ public final class ScriptWriter {
                 members(nomination, Part.RELAY),
                 members,
                 nomination.orElse(null),
-                epochBefore,
+                formerEpoch,
                 endedMs,
                 steps());
     }

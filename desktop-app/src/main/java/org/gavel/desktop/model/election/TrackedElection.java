@@ -19,10 +19,10 @@ final class TrackedElection {
     private final long id;
     private final long group;
     private final Set<Uid> members;
-    private final long epochBefore;
     private final long openedMs;
     private final List<TraceEvent> events = new ArrayList<>();
     private Uid former;
+    private long formerEpoch;
     private String auctionId = "";
     private Uid claimant = Uid.NOBODY;
     private long claimedMs;
@@ -36,7 +36,7 @@ final class TrackedElection {
         this.id = id;
         this.group = group;
         former = before.leader();
-        epochBefore = before.epoch();
+        formerEpoch = before.epoch();
         this.members = members;
         openedMs = nowMs;
         activeMs = nowMs;
@@ -120,6 +120,7 @@ final class TrackedElection {
     List<TraceEvent> finish(TraceEvent withRecord, Uid predecessor, long nowMs) {
         report = withRecord;
         former = predecessor;
+        formerEpoch = withRecord.succession().formerEpoch();
         leader = withRecord.succession().leader();
         endedMs = ElectionAccounts.servedAtMs(withRecord);
         Predicate<TraceEvent> isLater = event -> event.facts() != null
@@ -142,7 +143,7 @@ final class TrackedElection {
     ElectionScript script(Names names) {
         if (script == null) {
             script = new ScriptWriter(new ElectionEvidence(group, former, leader, events), names)
-                    .script(id, auctionId, members, claimant, epochBefore, endedMs);
+                    .script(id, auctionId, members, claimant, formerEpoch, endedMs);
         }
         return script;
     }

@@ -55,29 +55,35 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
                         : newEpoch(account).isPresent());
     }
 
-    /** Returns the epoch in which a member says that it leads, if that has begun with this election. */
+    /** Returns the epoch that this election began, if a member already leads it. */
     private Optional<Long> newEpoch(GroupAccount account) {
         return account.members().stream()
-                .flatMap(member -> member.log().stream()
-                        .filter(log -> LEADING.contains(log.role()))
-                        .map(LogStatus::epoch)
-                        .filter(epoch -> member.uid().equals(script.former())
-                                ? epoch > script.epochBefore() && member.presence() == NodePresence.RESPONDING
-                                : script.nominees().contains(member.uid())))
+                .filter(member -> script.nominees().contains(member.uid())
+                        || member.uid().equals(script.former()) && member.presence() == NodePresence.RESPONDING)
+                .flatMap(member -> member.log().stream())
+                .filter(log -> LEADING.contains(log.role()) && log.epoch() > script.formerEpoch())
+                .map(LogStatus::epoch)
                 .max(Long::compare);
     }
 
-    /** The earlier voters elected the winner, if the app saw them. A step at which a quorum was missing stays so. */
+    /** The earlier voters elected the winner, if the app saw them. */
     private GroupAccount rewind(GroupAccount now, Accounts origin) {
+        GroupState state = isDecided ? GroupState.SERVING : GroupState.ELECTING;
         return Stream.concat(origin.all().filter(this::isElecting), Stream.of(now))
-                .map(before -> withVotersOf(before, now, isDecided ? GroupState.SERVING : GroupState.ELECTING))
+                .map(before -> withVotersOf(before, now, state, Remedy.NONE))
                 .filter(account -> !account.lacksQuorum())
                 .findFirst()
-                .orElseGet(
-                        () -> isDecided || newEpoch(now).isEmpty() ? now : withVotersOf(now, now, GroupState.PAUSED));
+                .orElseGet(() -> withoutQuorum(now));
     }
 
-    private GroupAccount withVotersOf(GroupAccount before, GroupAccount now, GroupState state) {
+    /** A step that lacked a quorum is shown without one, and also without the winner's entries. */
+    private GroupAccount withoutQuorum(GroupAccount now) {
+        return isDecided || newEpoch(now).isEmpty()
+                ? now
+                : withVotersOf(now, now, now.lacksQuorum() ? now.state() : GroupState.PAUSED, now.remedy());
+    }
+
+    private GroupAccount withVotersOf(GroupAccount before, GroupAccount now, GroupState state, Remedy remedy) {
         return new GroupAccount(
                 now.auctionId(),
                 now.group(),
@@ -87,7 +93,7 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
                 before.members().stream().map(member -> member(member, now)).toList(),
                 before.needed(),
                 before.isCounted(),
-                Remedy.NONE);
+                remedy);
     }
 
     private GroupMember member(GroupMember before, GroupAccount now) {
