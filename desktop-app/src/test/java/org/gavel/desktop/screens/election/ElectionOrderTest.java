@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.gavel.desktop.feed.FeedFrame;
@@ -22,6 +23,7 @@ import org.gavel.desktop.model.election.Flight;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.model.election.Step;
 import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -86,8 +88,12 @@ class ElectionOrderTest {
                     .isEmpty();
             boolean ofRing = seed % 2 == 0;
             long delivery = seed / 8 % 3;
-            cluster.distort(delivery == 0 ? UnaryOperator.identity() : delivery == 1 ? lateEvents() : lossOf(seed));
             cluster.player().pace(Pace.FAST);
+            if (delivery == 2 && seed % 5 == 0) {
+                checkWithoutEvents(cluster, seed, world -> ofRing ? world.manager() : world.active(auctionId));
+                return;
+            }
+            cluster.distort(delivery == 0 ? UnaryOperator.identity() : delivery == 1 ? lateEvents() : someLost());
             Frames frames = new Frames(seed, cluster);
             cluster.onEachFrame(frames::check);
             cluster.run(world -> fail(ofRing ? world.manager() : world.active(auctionId), seed / 2 % 4));
@@ -109,6 +115,27 @@ class ElectionOrderTest {
         }
     }
 
+    /** Only the winner's record says how an election went. Without it, the app shows the new leader and no steps. */
+    private static void checkWithoutEvents(SteppedCluster cluster, long seed, Function<World, SimulatedNode> leader) {
+        cluster.distort(frame -> withEvents(frame, List.of()));
+        Set<Uid> before = Frames.leaders(cluster.presented());
+        Uid former = cluster.call(leader).uid();
+        cluster.onEachFrame(view -> {
+            assertThat(view.tokens()).as("seed %d: the tokens", seed).isEmpty();
+            assertThat(cluster.player().outcome())
+                    .as("seed %d: the result", seed)
+                    .isEmpty();
+        });
+        cluster.run(world -> fail(leader.apply(world), seed / 2 % 4));
+        cluster.until("a new leader is shown", () -> Frames.leaders(cluster.presented()).stream()
+                .anyMatch(node -> !node.isNobody() && !before.contains(node)));
+
+        assertThat(Frames.leaders(cluster.presented()))
+                .as("seed %d: the leaders", seed)
+                .contains(cluster.call(leader).uid());
+        assertThat(cluster.call(leader).uid()).isNotEqualTo(former);
+    }
+
     private static void fail(SimulatedNode leader, long how) {
         switch ((int) how) {
             case 0 -> leader.kill();
@@ -127,14 +154,12 @@ class ElectionOrderTest {
         };
     }
 
-    /** Loses every third event, or all of them. */
-    private static UnaryOperator<FeedFrame> lossOf(long seed) {
+    /** Loses every third event. */
+    private static UnaryOperator<FeedFrame> someLost() {
         int[] count = {0};
         return frame -> withEvents(
                 frame,
-                frame.events().stream()
-                        .filter(event -> seed % 5 != 0 && ++count[0] % 3 != 0)
-                        .toList());
+                frame.events().stream().filter(event -> ++count[0] % 3 != 0).toList());
     }
 
     private static FeedFrame withEvents(FeedFrame frame, List<TraceEvent> events) {
