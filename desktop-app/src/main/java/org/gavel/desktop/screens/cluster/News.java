@@ -68,7 +68,10 @@ record News(Urgency urgency, List<String> lines) {
         }
         if (!split) {
             lines.addAll(sentences(banners, Banner.Kind.SPLIT));
-            lines.addAll(troubled.isEmpty() ? sentences(banners, Banner.Kind.NO_QUORUM) : List.of());
+        }
+        // A partition explains a missing quorum, but not why the app itself misses most nodes.
+        if (troubled.isEmpty() && (!split || view.isCutOff())) {
+            lines.addAll(sentences(banners, Banner.Kind.NO_QUORUM));
         }
         List<String> warnings = sentences(banners, Banner.Kind.WARNING);
         boolean fault = !lines.isEmpty() || view.isStale() || view.isCutOff();

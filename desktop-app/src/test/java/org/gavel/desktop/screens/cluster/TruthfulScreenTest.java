@@ -76,7 +76,7 @@ class TruthfulScreenTest {
     @ParameterizedTest
     @ValueSource(
             longs = {
-                16, 114, 139, 168, 5014, 5020, 5032, 5079, 5209, 6022, 7112, 8407, 10222, 10319, 10355, 20304, 20412
+                16, 83, 114, 139, 168, 5014, 5020, 5032, 5079, 5209, 6022, 7112, 8407, 10222, 10319, 10355, 20304, 20412
             })
     void shouldPassTheTellingSeeds(long seed) {
         shouldSayWhatIsTrueAndAdviseWhatHelps(seed);
