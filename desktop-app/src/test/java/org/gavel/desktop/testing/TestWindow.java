@@ -59,6 +59,7 @@ public final class TestWindow implements AutoCloseable {
         return call(() -> {
             Stage stage = new Stage();
             MainWindow window = new MainWindow(stage, feed, settings, source, PreferencesStore.inMemory(preferences), readOnly);
+            Tooltips.suppressIn(window.scene());
             stage.setWidth(width);
             stage.setHeight(height);
             stage.show();
