@@ -34,6 +34,7 @@ final class Electorate {
     private final Map<SimulatedComputer, Long> givenUpInEpoch = new HashMap<>();
 
     private int changes;
+    private boolean hasRivalContinuations;
 
     Electorate(Venue venue) {
         this.venue = venue;
@@ -44,6 +45,17 @@ final class Electorate {
         voters.remove(computer);
         changing.add(computer);
         changes++;
+    }
+
+    /** Notes that a node has written a continuation. Call this before the continuation gives any computer up. */
+    void onContinuation(SimulatedNode writer, long epoch) {
+        givenUpInEpoch.forEach((givenUp, earlierEpoch) -> hasRivalContinuations |=
+                EpochGeneration.isHigher(earlierEpoch, epoch) || givenUp.isRemoved() && givenUp.usesNode(writer.uid()));
+    }
+
+    /** Returns true if a continuation did not know of an earlier one, so that either may undo the other's removals. */
+    boolean hasRivalContinuations() {
+        return hasRivalContinuations;
     }
 
     void onGivenUp(SimulatedComputer computer, long epoch) {

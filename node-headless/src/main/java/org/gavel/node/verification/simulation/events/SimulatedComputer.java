@@ -409,7 +409,10 @@ final class SimulatedComputer {
 
     /** Returns true if it was removed, but may rightly be listed again without anybody doing anything. */
     boolean mayReturn() {
-        return removed && (removedWhileAsking || world.mayHaveTwoHistories());
+        return removed
+                && (removedWhileAsking
+                        || world.mayHaveTwoHistories()
+                        || venue.electorate().hasRivalContinuations());
     }
 
     void markAsRemoved() {

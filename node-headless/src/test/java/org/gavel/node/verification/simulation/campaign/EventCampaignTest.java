@@ -49,11 +49,12 @@ class EventCampaignTest {
      * The first two seeds lose every copy of a removal, so that the computer votes again. In the third, a computer
      * returns with a later generation during a continuation. The fourth rolls the writer of a continuation back to an
      * empty folder. The fifth leaves only a computer behind a firewall. In the sixth, a lost bid equals the next
-     * minimum of another history's bid at the same index.
+     * minimum of another history's bid at the same index. In the seventh, a computer is given up while it is off, and
+     * returns with a continuation of its own, which prevails.
      */
     @Tag("release")
     @ParameterizedTest
-    @ValueSource(longs = {122_000_934, 123_000_913, 123_000_954, 123_000_964, 124_000_947, 132_000_812})
+    @ValueSource(longs = {122_000_934, 123_000_913, 123_000_954, 123_000_964, 124_000_947, 132_000_812, 214_000_930})
     void shouldSurviveLongEventsWithSeveralHistories(long seed) {
         RunResult result = Run.of(new RunSpec(seed, 600_000, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false));
 
