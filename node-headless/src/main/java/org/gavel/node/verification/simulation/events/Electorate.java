@@ -33,8 +33,11 @@ final class Electorate {
     /** The epoch of the continuation that has given each of these computers up, or has followed its removal. */
     private final Map<SimulatedComputer, Long> givenUpInEpoch = new HashMap<>();
 
+    /** The computers that were given up only by a continuation that ranks below an earlier one. */
+    private final Set<SimulatedComputer> givenUpByLoser = new LinkedHashSet<>();
+
+    private long highestContinuationEpoch;
     private int changes;
-    private boolean hasRivalContinuations;
 
     Electorate(Venue venue) {
         this.venue = venue;
@@ -47,23 +50,21 @@ final class Electorate {
         changes++;
     }
 
-    /** Notes that a node has written a continuation. Call this before the continuation gives any computer up. */
-    void onContinuation(SimulatedNode writer, long epoch) {
-        givenUpInEpoch.forEach((givenUp, earlierEpoch) -> hasRivalContinuations |=
-                EpochGeneration.isHigher(earlierEpoch, epoch) || givenUp.isRemoved() && givenUp.usesNode(writer.uid()));
-    }
-
-    /** Returns true if a continuation did not know of an earlier one, so that either may undo the other's removals. */
-    boolean hasRivalContinuations() {
-        return hasRivalContinuations;
-    }
-
     void onGivenUp(SimulatedComputer computer, long epoch) {
+        if (EpochGeneration.isHigher(highestContinuationEpoch, epoch) && !computer.isRemoved()) {
+            givenUpByLoser.add(computer);
+        }
+        highestContinuationEpoch = Math.max(highestContinuationEpoch, epoch);
         givenUpInEpoch.put(computer, epoch);
         // A voter that loses this continuation may join a history in which computers removed earlier still vote.
         goneAtMs.keySet().stream()
                 .filter(SimulatedComputer::isRemoved)
                 .forEach(gone -> givenUpInEpoch.putIfAbsent(gone, epoch));
+    }
+
+    /** Returns true if an earlier continuation, which still lists the computer, may overrule its removal. */
+    boolean wasGivenUpByLoser(SimulatedComputer computer) {
+        return givenUpByLoser.contains(computer);
     }
 
     /**

@@ -197,7 +197,6 @@ final class Organiser {
                     .recover(Links.RING_GROUP)
                     .orElseThrow()
                     .promisedEpoch();
-            venue.electorate().onContinuation(writer, epoch);
             removed.forEach(computer -> venue.electorate().onGivenUp(computer, epoch));
             removed.forEach(SimulatedComputer::markAsRemoved);
             venue.electorate().onRecovery();

@@ -412,7 +412,7 @@ final class SimulatedComputer {
         return removed
                 && (removedWhileAsking
                         || world.mayHaveTwoHistories()
-                        || venue.electorate().hasRivalContinuations());
+                        || venue.electorate().wasGivenUpByLoser(this));
     }
 
     void markAsRemoved() {
