@@ -54,7 +54,7 @@ import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.web.EventProfile;
 
 /** The window: rail, bars, and the screens of which one is in front. Lives on the FX thread. */
-public class MainWindow extends ScreenHost implements Keys.Window {
+public final class MainWindow extends ScreenHost implements Keys.Window {
     private final Stage stage;
     private final PreferencesStore store;
     private final boolean readOnly;
