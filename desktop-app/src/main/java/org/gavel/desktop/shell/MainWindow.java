@@ -54,7 +54,8 @@ import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.web.EventProfile;
 
 /** The window: rail, bars, and the screens of which one is in front. Lives on the FX thread. */
-public final class MainWindow extends ScreenHost implements Keys.Window {
+@SuppressWarnings("this-escape") // Only the test fixture EveryExport extends it.
+public class MainWindow extends ScreenHost implements Keys.Window {
     private final Stage stage;
     private final PreferencesStore store;
     private final boolean readOnly;
