@@ -54,6 +54,9 @@ class SaleChangesInBrowserTest {
             rival.bid(sale, "1", "amountCents", 20_00).ok();
             page.awaitText("Outbid on Teapot");
 
+            venue.assertCleanConsole();
+            // A request for the history that is on its way when the sale is cancelled finds no sale.
+            venue.expectStatus(404, "/sales/" + sale + "/lots/1/history");
             await(cluster.clerk().cancelSale(sale, "a false start"));
             page.awaitText("This lot is not on sale");
             page.awaitNoText("Teapot");
