@@ -35,8 +35,10 @@ public final class SimulateCommand extends BoundedCommand {
     private static final int CLIENTS_MAX = 100;
     private static final double MINUTES_MAX = 24 * 60;
     private static final int EVENTS_MAX = 1_000_000;
+    /** This is the heaviest loss that a planned fault causes. */
+    private static final int WIFI_LOSS_PERCENT_MAX = 30;
     private static final int SHRINK_RUNS = 400;
-    private static final List<String> NOT_FOR_EVENTS = List.of("--nodes", "--nodes-per-machine", "--auctions", "--clients", "--sales", "--catalogue", "--guests", "--shared-nodes", "--history");
+    private static final List<String> NOT_FOR_EVENTS = List.of("--nodes", "--nodes-per-machine", "--auctions", "--clients", "--sales", "--catalogue", "--guests", "--shared-nodes", "--wifi", "--history");
 
     @Option(names = "--seeds", paramLabel = "A..B", converter = RangeConverter.class, defaultValue = "1..100", description = "the random seeds to run, one run each (default: ${DEFAULT-VALUE})")
     RangeConverter.Range seeds;
@@ -67,6 +69,9 @@ public final class SimulateCommand extends BoundedCommand {
 
     @Option(names = "--shared-nodes", description = "let each node serve several auctions, as an event of version 0.4 does")
     boolean sharedNodes;
+
+    @Option(names = "--wifi", paramLabel = "PERCENT", description = "lose at least PERCENT of the datagrams and delay the others by 2 to 30 ms, also after the faults have ended (default: a wired network)")
+    Integer wifiLossPercent;
 
     @Option(names = "--mode", paramLabel = "MODE", description = {"faults: faults come and go, and the cluster must recover (default)",
         "disasters: most machines are wiped or removed; the cluster may stop, but must neither destroy data nor hide that some is missing",
@@ -141,6 +146,8 @@ public final class SimulateCommand extends BoundedCommand {
         require(sales >= 0 && sales <= AUCTIONS_MAX, "--sales must be 0 to " + AUCTIONS_MAX);
         require(auctions >= (sales == 0 ? 1 : 0) && auctions <= AUCTIONS_MAX, "--auctions must be 1 to " + AUCTIONS_MAX + ", or 0 with --sales");
         require(clients >= 1 && clients <= CLIENTS_MAX, "--clients must be 1 to " + CLIENTS_MAX);
+        require(wifiLossPercent == null || wifiLossPercent >= 1 && wifiLossPercent <= WIFI_LOSS_PERCENT_MAX,
+            "--wifi must be 1 to " + WIFI_LOSS_PERCENT_MAX + ", the percentage of datagrams that are lost; leave it out for a wired network");
         Mode mode = chosenMode != null ? chosenMode : disasters ? Mode.DISASTERS : Mode.FAULTS;
         require(!disasters || mode == Mode.DISASTERS, "--disasters cannot be combined with --mode " + mode + "; run them one after the other");
         require(mode != Mode.DISASTERS || !catalogue, "--disasters cannot be combined with --catalogue; run them one after the other");
@@ -152,7 +159,8 @@ public final class SimulateCommand extends BoundedCommand {
         require(threads >= 1 && threads <= Campaign.JOBS_MAX, "--jobs must be 1 to " + Campaign.JOBS_MAX);
         require(history == null || seeds.first() == seeds.last(), "--history needs a single seed, such as --seeds 17, because different runs use the same auction names");
         return new CampaignSettings(seeds.first(), seeds.last(), Math.round(minutes * 60_000), (int) nodes.first(), (int) nodes.last(), auctions, clients, faultNumbers(),
-            threads, keepGoing, noShrink ? 0 : SHRINK_RUNS, sales, nodesPerMachine == null ? 0 : nodesPerMachine, catalogue, guests, mode, secured, sharedNodes);
+            threads, keepGoing, noShrink ? 0 : SHRINK_RUNS, sales, nodesPerMachine == null ? 0 : nodesPerMachine, catalogue, guests, mode, secured, sharedNodes,
+            wifiLossPercent == null ? 0 : wifiLossPercent);
     }
 
     private List<Integer> faultNumbers() {

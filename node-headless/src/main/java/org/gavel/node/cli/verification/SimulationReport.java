@@ -32,6 +32,7 @@ final class SimulationReport implements Campaign.Listener {
         }
         out.accept("seeds " + settings.firstSeed() + ".." + settings.lastSeed() + ", " + settings.durationMs() / 60_000.0 + " simulated minutes each, "
             + settings.nodesMin() + ".." + settings.nodesMax() + " nodes, " + (settings.nodesPerMachine() == 0 ? "" : settings.nodesPerMachine() + " on each machine, ")
+            + (settings.wifiLossPercent() == 0 ? "" : "Wi-Fi with " + settings.wifiLossPercent() + " % loss, ")
             + settings.auctions() + " auctions, " + (settings.sales() == 0 ? "" : settings.sales() + " sales of many lots, ") + settings.clients() + " clients, " + settings.jobs() + " at a time");
     }
 

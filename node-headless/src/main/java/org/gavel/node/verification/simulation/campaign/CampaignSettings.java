@@ -20,20 +20,21 @@ import java.util.List;
  * @param guests     see {@link RunSpec}
  * @param secured    see {@link RunSpec}
  * @param shared     see {@link RunSpec}
+ * @param wifiLossPercent see {@link RunSpec}
  */
 public record CampaignSettings(long firstSeed, long lastSeed, long durationMs, int nodesMin, int nodesMax, int auctions, int clients, List<Integer> faults,
                                int jobs, boolean keepGoing, int shrinkRuns, int sales, int nodesPerMachine, boolean catalogue, boolean guests, Mode mode,
-                               boolean secured, boolean shared) {
+                               boolean secured, boolean shared, int wifiLossPercent) {
     /** Describes a campaign in which each node serves one auction at most. */
     public CampaignSettings(long firstSeed, long lastSeed, long durationMs, int nodesMin, int nodesMax, int auctions, int clients, List<Integer> faults,
         int jobs, boolean keepGoing, int shrinkRuns, int sales, int nodesPerMachine, boolean catalogue, boolean guests, Mode mode, boolean secured) {
-        this(firstSeed, lastSeed, durationMs, nodesMin, nodesMax, auctions, clients, faults, jobs, keepGoing, shrinkRuns, sales, nodesPerMachine, catalogue, guests, mode, secured, false);
+        this(firstSeed, lastSeed, durationMs, nodesMin, nodesMax, auctions, clients, faults, jobs, keepGoing, shrinkRuns, sales, nodesPerMachine, catalogue, guests, mode, secured, false, 0);
     }
 
     /** What the seed makes of these. */
     public RunSpec spec(long seed) {
         int nodes = nodesMin + (int) Math.floorMod(seed * 7 + seed / 11, (long) nodesMax - nodesMin + 1);
-        return new RunSpec(seed, durationMs, nodes, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, shared);
+        return new RunSpec(seed, durationMs, nodes, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, shared, wifiLossPercent);
     }
 
     /** How many faults the whole plan of that seed has. */
@@ -42,7 +43,7 @@ public record CampaignSettings(long firstSeed, long lastSeed, long durationMs, i
         if (mode == Mode.EVENTS) {
             return EventRun.steps(spec);
         }
-        return Plan.of(new RunSpec(seed, durationMs, spec.nodes(), auctions, clients, null, sales, nodesPerMachine, catalogue, guests, mode, secured, shared)).faults().size();
+        return Plan.of(new RunSpec(seed, durationMs, spec.nodes(), auctions, clients, null, sales, nodesPerMachine, catalogue, guests, mode, secured, shared, wifiLossPercent)).faults().size();
     }
 
     long seeds() {

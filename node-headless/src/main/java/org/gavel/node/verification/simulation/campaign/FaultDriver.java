@@ -41,7 +41,7 @@ final class FaultDriver {
         this.disasters = disasters;
         this.machineLosses = new MachineLosses(world, spec, plan, killer.tolerance(), coverage);
         this.quietFromMs = spec.quietFromMs();
-        this.dials = new NetworkDials(world, quietFromMs);
+        this.dials = new NetworkDials(world, quietFromMs, new Wifi(spec.wifiLossPercent()));
         for (PlannedFault fault : plan.faults()) {
             world.at(fault.atMs(), () -> inject(fault));
         }

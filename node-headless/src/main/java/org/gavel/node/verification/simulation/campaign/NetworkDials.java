@@ -8,26 +8,28 @@ import org.gavel.protocol.host.simulation.Faults;
 final class NetworkDials {
     private final World world;
     private final long quietFromMs;
+    private final Wifi wifi;
     private boolean quiet;
 
-    NetworkDials(World world, long quietFromMs) {
+    NetworkDials(World world, long quietFromMs, Wifi wifi) {
         this.world = world;
         this.quietFromMs = quietFromMs;
+        this.wifi = wifi;
     }
 
     /** Turns a dial for so long; {@code back} turns it to where it belongs. */
     void turn(UnaryOperator<Faults> on, UnaryOperator<Faults> back, long forMs) {
-        world.faults(on.apply(world.faults()));
+        world.faults(wifi.degrade(on.apply(world.faults())));
         world.at(Math.min(quietFromMs, world.nowMs() + forMs), () -> {
             if (!quiet) {
-                world.faults(back.apply(world.faults()));
+                world.faults(wifi.degrade(back.apply(world.faults())));
             }
         });
     }
 
     void quiet() {
         quiet = true;
-        world.faults(Faults.NONE);
+        world.faults(wifi.degrade(Faults.NONE));
         world.network().blockBroadcast(false);
         world.heal();
     }

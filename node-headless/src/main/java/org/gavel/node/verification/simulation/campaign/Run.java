@@ -181,6 +181,11 @@ public final class Run {
     }
 
     private void playOut() {
+        Wifi wifi = new Wifi(spec.wifiLossPercent());
+        if (wifi.isOn()) {
+            world.faults(wifi.degrade(world.faults()));
+            invariants.disturbed(true); // The bound on an election's messages holds only without loss.
+        }
         for (int i = 0; i < spec.nodes(); i++) {
             int node = i;
             world.in(Math.floorMod(spec.seed() * 31 + i * 97L, NODE_START_SPREAD_MS), () -> world.startNode(uid(node), plan.machineOf(node)));
@@ -188,7 +193,7 @@ public final class Run {
         long firstFaultMs = plan.faults().isEmpty() ? spec.quietFromMs() : plan.faults().get(0).atMs();
         world.at(firstFaultMs, () -> invariants.disturbed(true));
         world.run(spec.quietFromMs());
-        world.faults(Faults.NONE);
+        world.faults(wifi.degrade(Faults.NONE));
         if (spec.disasters()) {
             world.run(RunSpec.HEALING_MS);
             new Aftermath(world, stored, ledger, results, coverage).judge(oneHistory);

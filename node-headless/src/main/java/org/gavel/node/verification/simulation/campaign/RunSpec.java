@@ -18,9 +18,10 @@ import java.util.stream.Collectors;
  * @param guests whether guests bid through web nodes, and all bidders also use maxima and buy now
  * @param secured whether the cluster has a passphrase
  * @param shared whether a node may serve several auctions, as in a hosted event
+ * @param wifiLossPercent if positive, the whole run is on a {@link Wifi} that loses this share of the datagrams
  */
 public record RunSpec(long seed, long durationMs, int nodes, int auctions, int clients, List<Integer> faults, int sales, int nodesPerMachine,
-                      boolean catalogue, boolean guests, Mode mode, boolean secured, boolean shared) {
+                      boolean catalogue, boolean guests, Mode mode, boolean secured, boolean shared, int wifiLossPercent) {
     /** The quiet end of every run. */
     public static final long HEALING_MS = 30_000;
 
@@ -31,7 +32,7 @@ public record RunSpec(long seed, long durationMs, int nodes, int auctions, int c
     /** Describes a run in which each node serves one auction at most. */
     public RunSpec(long seed, long durationMs, int nodes, int auctions, int clients, List<Integer> faults, int sales, int nodesPerMachine,
         boolean catalogue, boolean guests, Mode mode, boolean secured) {
-        this(seed, durationMs, nodes, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, false);
+        this(seed, durationMs, nodes, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, false, 0);
     }
 
     /** Leaves it to the seed how nodes share machines. */
@@ -45,23 +46,23 @@ public record RunSpec(long seed, long durationMs, int nodes, int auctions, int c
     }
 
     RunSpec withDurationMs(long ms) {
-        return new RunSpec(seed, ms, nodes, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, shared);
+        return new RunSpec(seed, ms, nodes, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, shared, wifiLossPercent);
     }
 
     RunSpec withNodes(int count) {
-        return new RunSpec(seed, durationMs, count, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, shared);
+        return new RunSpec(seed, durationMs, count, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, shared, wifiLossPercent);
     }
 
     RunSpec withAuctions(int count) {
-        return new RunSpec(seed, durationMs, nodes, count, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, shared);
+        return new RunSpec(seed, durationMs, nodes, count, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, shared, wifiLossPercent);
     }
 
     RunSpec withClients(int count) {
-        return new RunSpec(seed, durationMs, nodes, auctions, count, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, shared);
+        return new RunSpec(seed, durationMs, nodes, auctions, count, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, shared, wifiLossPercent);
     }
 
     RunSpec withFaults(Collection<Integer> numbers) {
-        return new RunSpec(seed, durationMs, nodes, auctions, clients, List.copyOf(numbers), sales, nodesPerMachine, catalogue, guests, mode, secured, shared);
+        return new RunSpec(seed, durationMs, nodes, auctions, clients, List.copyOf(numbers), sales, nodesPerMachine, catalogue, guests, mode, secured, shared, wifiLossPercent);
     }
 
     boolean disasters() {
@@ -83,6 +84,7 @@ public record RunSpec(long seed, long durationMs, int nodes, int auctions, int c
         }
         return start + " --nodes " + nodes + " --auctions " + auctions + " --clients "
             + clients + (sales == 0 ? "" : " --sales " + sales) + (nodesPerMachine == 0 ? "" : " --nodes-per-machine " + nodesPerMachine)
-            + (catalogue ? " --catalogue" : "") + (guests ? " --guests" : "") + (shared ? " --shared-nodes" : "") + (mode == Mode.FAULTS ? "" : " --mode " + mode) + (secured ? " --secured" : "") + only;
+            + (catalogue ? " --catalogue" : "") + (guests ? " --guests" : "") + (shared ? " --shared-nodes" : "") + (wifiLossPercent == 0 ? "" : " --wifi " + wifiLossPercent)
+            + (mode == Mode.FAULTS ? "" : " --mode " + mode) + (secured ? " --secured" : "") + only;
     }
 }
