@@ -2,6 +2,7 @@ package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.client.StartRequest;
+import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.junit.jupiter.api.Tag;
@@ -56,14 +58,19 @@ class FailureCostTest {
         }
     }
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
     private final DatagramCount sent = new DatagramCount();
-    private final SimulatedCluster.Bidder seller = cluster.bidder("sam");
+    private SimulatedCluster cluster;
+    private SimulatedCluster.Bidder seller;
     private long weight;
 
     @ParameterizedTest
     @MethodSource("cases")
-    void shouldCostEachMemberAFewDatagrams(Disturbance disturbance, int size) {
+    void shouldCostEachMemberAFewDatagrams(Disturbance disturbance, int size, long seed, boolean isOnWifi) {
+        cluster = new SimulatedCluster(seed);
+        seller = cluster.bidder("sam");
+        if (isOnWifi) {
+            cluster.net.faults(Faults.NONE.withDelayNs(2_000_000, 30_000_000));
+        }
         cluster.net.onSend(any -> weight != 0, datagram -> sent.add(datagram, weight));
         startNodes(size, disturbance);
         count(disturbance == Disturbance.ALL_STARTED_AT_ONCE ? 1 : 0);
@@ -94,9 +101,23 @@ class FailureCostTest {
                 .isLessThanOrEqualTo(disturbance.datagramsMax(size));
     }
 
+    /** The loss of one node is also played with the delays of Wi-Fi, and with five seeds under {@code -Pfull}. */
     static Stream<Arguments> cases() {
-        return Stream.of(Disturbance.values())
-                .flatMap(disturbance -> SIZES.stream().map(size -> Arguments.of(disturbance, size)));
+        long first = SimulatedNetwork.seedOr(1);
+        List<Arguments> cases = new ArrayList<>();
+        for (Disturbance disturbance : Disturbance.values()) {
+            boolean isOfOneNode = disturbance.compareTo(Disturbance.MACHINE_OF_FOUR_UNPLUGGED) < 0;
+            int seeds = isOfOneNode && Boolean.getBoolean("gavel.full") ? 5 : 1;
+            for (int size : SIZES) {
+                for (long seed = first; seed < first + seeds; seed++) {
+                    cases.add(Arguments.of(disturbance, size, seed, false));
+                    if (isOfOneNode) {
+                        cases.add(Arguments.of(disturbance, size, seed, true));
+                    }
+                }
+            }
+        }
+        return cases.stream();
     }
 
     /** The IDs are shuffled, so that LCR has its average cost. The last node becomes the manager. */

@@ -2,6 +2,7 @@ package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.gavel.protocol.election.ElectionState;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,7 +35,7 @@ class UnpluggedManagerTest {
         cluster.await(
                 "an election",
                 () -> cluster.alive().stream()
-                        .anyMatch(node -> node.node.ring().election().isInFirstAttempt()),
+                        .anyMatch(node -> node.node.ring().election().status().state() != ElectionState.IDLE),
                 5_000);
         assertThat(cluster.net.nowMs() - quorumAtMs).isLessThan(400);
 

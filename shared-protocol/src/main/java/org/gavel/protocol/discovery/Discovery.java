@@ -41,6 +41,7 @@ public final class Discovery {
     private List<NodeRef> formerMembers = List.of();
     private int formerAsked;
     private long nextReferralMs = Long.MIN_VALUE;
+    private long lastHelloMs = Long.MIN_VALUE / 2;
 
     /** Creates a discovery that only answers until {@link #start} is called. */
     public Discovery(NodeRef self, Host host, Links links, DiscoveryListener listener) {
@@ -97,6 +98,10 @@ public final class Discovery {
             hellos.stop();
             return;
         }
+        if (listener.isMember() && host.nowMs() - lastHelloMs < listener.memberPauseMs()) {
+            return;
+        }
+        lastHelloMs = host.nowMs();
         Message.Hello hello = hello(lastView);
         links.broadcast(Links.NODE_GROUP, hello);
         for (int i = 0; i < Math.min(FORMER_ASKED, formerMembers.size()); i++) {

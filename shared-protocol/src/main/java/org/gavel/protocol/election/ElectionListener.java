@@ -1,6 +1,7 @@
 package org.gavel.protocol.election;
 
 import org.gavel.protocol.heartbeat.PeerHealth;
+import org.gavel.protocol.heartbeat.Waits;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.ElectionCause;
@@ -34,9 +35,14 @@ public interface ElectionListener {
         return PeerHealth.ALL_ALIVE;
     }
 
-    /** Returns how much longer than usual each step may take, because this machine is slow. */
-    default long graceMs() {
-        return 0;
+    /** Returns how long each step may take in a ring of this size. */
+    default Waits waits(int members) {
+        return Waits.unmeasured(members);
+    }
+
+    /** Returns true if this member has left probes unanswered for so long that a token need not try it. */
+    default boolean isSilent(NodeRef member) {
+        return false;
     }
 
     /** Runs {@code retry}, now or soon, if another election could succeed. Otherwise this is called again later. */

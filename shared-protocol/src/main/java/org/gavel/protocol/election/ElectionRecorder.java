@@ -14,6 +14,7 @@ import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.ElectionCause;
 import org.gavel.protocol.wire.ElectionRecord;
 import org.gavel.protocol.wire.ElectionRecord.Part;
+import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.Message.Trail;
 import org.gavel.protocol.wire.Succession.Effort;
 
@@ -23,7 +24,7 @@ import org.gavel.protocol.wire.Succession.Effort;
  * <p>A member's mark is four characters of a hash of its ID and one digit for its part, so that 100 marks fit into one
  * datagram. Positions would be shorter, but the members of one view may know different spares.
  */
-final class ElectionRecorder {
+final class ElectionRecorder implements ElectionObserver {
     private static final int TAG_CHARS = 4;
     private static final int MARK_CHARS = TAG_CHARS + 1;
     private static final int MARKS_MAX = RingView.MEMBERS_MAX;
@@ -51,19 +52,69 @@ final class ElectionRecorder {
         tally = new ElectionTally(host);
     }
 
-    ElectionTally tally() {
-        return tally;
-    }
-
-    /** Forgets the previous attempt. */
-    void begin() {
+    @Override
+    public void onAttempt(long epoch, String reason, boolean isOwn) {
         cause = null;
         marks = "";
         effort = Effort.NONE;
+        tally.onAttempt(epoch);
+    }
+
+    @Override
+    public void onToken(NodeRef sender, Message.Token token, Fate fate, Uid highest) {
+        if (fate != Fate.TOO_LATE) {
+            learn(token.trail());
+        }
+        if (fate == Fate.FORWARDED || fate == Fate.RETURNED) {
+            follow(token.trail());
+        }
+    }
+
+    @Override
+    public void onNominated(Uid sender, long number) {
+        if (sender.isNobody()) {
+            follow(extended(true, 0));
+        }
+        tally.onNomination();
+    }
+
+    /** Takes the finished record as it is. */
+    @Override
+    public void onAnnounced(NodeRef sender, Message.Elected elected, boolean endsAttempt) {
+        cause = null;
+        merge(elected.trail() == null ? null : elected.trail().cause());
+        follow(elected.trail());
+        if (endsAttempt) {
+            tally.onNomination();
+        }
+    }
+
+    @Override
+    public void onSending(NodeRef successor, Message message, boolean isRepair) {
+        tally.onSent();
+    }
+
+    @Override
+    public void onLost(Uid member, String sentence) {
+        tally.onLost(member);
+    }
+
+    @Override
+    public void onOtherView() {
+        tally.onOtherView();
+    }
+
+    @Override
+    public void onEnded() {
+        tally.end();
+    }
+
+    void onNoQuorum() {
+        tally.onNoQuorum();
     }
 
     /** Learns the cause of a token, even of one that is discarded. */
-    void learn(Trail trail) {
+    private void learn(Trail trail) {
         if (trail != null && !isOutdated(trail)) {
             tally.onCause(trail.cause(), formerEpoch());
             tally.onAge(trail.ageMs());
@@ -85,16 +136,9 @@ final class ElectionRecorder {
     }
 
     /** Continues the marks of a token. */
-    void follow(Trail trail) {
+    private void follow(Trail trail) {
         marks = trail == null ? "" : bounded(trail.marks());
         effort = trail == null || isOutdated(trail) ? new Effort(0, 0, false, false) : trail.effort();
-    }
-
-    /** Takes the finished record as it is. */
-    void adopt(Trail trail) {
-        begin();
-        merge(trail == null ? null : trail.cause());
-        follow(trail);
     }
 
     private void merge(ElectionCause other) {
@@ -104,8 +148,12 @@ final class ElectionRecorder {
         }
     }
 
-    /** Returns the trail with this member, and with those that it skips on the way to its successor. */
+    /** Returns the trail of the next token, with this member and with those that it skips on the way. */
     Trail extended(boolean isCandidate) {
+        return extended(isCandidate, 1);
+    }
+
+    private Trail extended(boolean isCandidate, int leaving) {
         merge(listener.cause());
         if (cause == null) {
             return null;
@@ -114,7 +162,10 @@ final class ElectionRecorder {
         all.append(tag(self)).append((isCandidate ? Part.CANDIDATE : Part.RELAY).ordinal());
         ring.passedOver().forEach((uid, part) -> all.append(tag(uid)).append(part.ordinal()));
         return new Trail(
-                trail().cause(), bounded(all.toString()), tally.addedTo(effort, cause.former()), tally.ageMs());
+                trail().cause(),
+                bounded(all.toString()),
+                tally.addedTo(effort, leaving, cause.former()),
+                tally.ageMs());
     }
 
     /** Returns the trail as it stands, or null if no record is kept. */

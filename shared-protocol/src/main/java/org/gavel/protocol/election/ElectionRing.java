@@ -5,6 +5,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
+import org.gavel.protocol.heartbeat.Waits;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
@@ -108,6 +110,15 @@ final class ElectionRing {
             }
         }
         return null;
+    }
+
+    /** Returns the other members in ring order, beginning behind this one. */
+    List<NodeRef> successors() {
+        return IntStream.range(1, selfIsMember() ? members.size() : 0).mapToObj(step -> members.get((selfAt + step) % members.size())).toList();
+    }
+
+    Waits waits() {
+        return listener.waits(members.size());
     }
 
     boolean othersAreDead() {

@@ -97,10 +97,14 @@ final class ElectionTally {
         isWhole = false;
     }
 
-    /** Adds this tally to a token's. The loss of the former leader is the election's cause, and spoils no count. */
-    Effort addedTo(Effort others, Uid former) {
+    /**
+     * Adds this tally to a token's. The loss of the former leader is the election's cause, and spoils no count.
+     *
+     * @param leaving 1 if the token is about to leave, and so has not been counted yet
+     */
+    Effort addedTo(Effort others, int leaving, Uid former) {
         return new Effort(
-                others.messages() + sent,
+                others.messages() + sent + leaving,
                 Math.max(others.rounds(), rounds),
                 others.isWhole() && isWhole && Set.of(former).containsAll(lost),
                 others.hadNoQuorum() || hadNoQuorum);

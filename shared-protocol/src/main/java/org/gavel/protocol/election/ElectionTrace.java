@@ -15,21 +15,23 @@ import org.gavel.protocol.wire.Message;
  * Reports one member's part in an election. It traces every step, and for the status it records why the election began
  * and how many tokens arrived. It makes no decisions.
  */
-final class ElectionTrace {
+final class ElectionTrace implements ElectionObserver {
     private final long group;
     private final Uid self;
     private final Host host;
     private final ElectionRing ring;
+    private final ElectionRecorder recorder;
     private final LongSupplier epoch;
     private String reason = "";
     private int forwarded;
     private int discarded;
 
-    ElectionTrace(long group, Uid self, Host host, ElectionRing ring, LongSupplier epoch) {
+    ElectionTrace(long group, Uid self, Host host, ElectionRing ring, ElectionRecorder recorder, LongSupplier epoch) {
         this.group = group;
         this.self = self;
         this.host = host;
         this.ring = ring;
+        this.recorder = recorder;
         this.epoch = epoch;
     }
 
@@ -45,24 +47,53 @@ final class ElectionTrace {
         return discarded;
     }
 
-    /** Resets the counters for a new epoch. */
-    void begin(String why) {
+    @Override
+    public void onAttempt(long newEpoch, String why, boolean isOwn) {
         reason = why;
         forwarded = 0;
         discarded = 0;
+        if (isOwn) {
+            String sentence = "election for epoch " + newEpoch + " in view " + ring.view() + ": " + why;
+            step(TraceKind.STARTED, self, sentence, Uid.NOBODY, 0);
+        }
     }
 
-    void forward(NodeRef sender, Message.Token token) {
-        forwarded++;
-        step(
-                TraceKind.TOKEN_PASSED,
-                token.candidate(),
-                "forwarded the token of " + ElectionRing.nameOf(token.candidate()) + ", hop " + token.hops(),
-                sender.uid(),
-                token.number());
+    @Override
+    public void onToken(NodeRef sender, Message.Token token, Fate fate, Uid highest) {
+        switch (fate) {
+            case FORWARDED -> {
+                forwarded++;
+                String sentence =
+                        "forwarded the token of " + ElectionRing.nameOf(token.candidate()) + ", hop " + token.hops();
+                step(TraceKind.TOKEN_PASSED, token.candidate(), sentence, sender.uid(), token.number());
+            }
+            case REPLACED ->
+                discard(
+                        sender,
+                        token,
+                        Discard.OWN_ID_HIGHER,
+                        "lower than " + self.shortForm() + ", which takes its place");
+            case DISCARDED ->
+                discard(
+                        sender,
+                        token,
+                        self.equals(highest) ? Discard.OWN_ID_HIGHER : Discard.SUPERSEDED,
+                        whyLower(token.candidate(), highest));
+            case TOO_LATE -> discard(sender, token, Discard.SUPERSEDED, highest.shortForm() + " is already elected");
+            case CANDIDATE_DEAD -> discard(sender, token, Discard.CANDIDATE_DEAD, "its candidate is dead");
+            case RETURNED -> {}
+        }
     }
 
-    void discard(NodeRef sender, Message.Token token, Discard discard, String why) {
+    private String whyLower(Uid candidate, Uid highest) {
+        if (candidate.equals(self)) {
+            return "own token, but "
+                    + (highest == null ? "this node is not a candidate" : highest.shortForm() + " is higher");
+        }
+        return candidate.equals(highest) ? "already forwarded" : "lower than " + highest.shortForm();
+    }
+
+    private void discard(NodeRef sender, Message.Token token, Discard discard, String why) {
         discarded++;
         if (host.tracing()) {
             String sentence = "discarded the token of " + ElectionRing.nameOf(token.candidate()) + ", " + why;
@@ -71,18 +102,8 @@ final class ElectionTrace {
         }
     }
 
-    void step(TraceKind kind, Uid subject, String sentence) {
-        step(kind, subject, sentence, Uid.NOBODY, 0);
-    }
-
-    void step(TraceKind kind, Uid subject, String sentence, Uid peer, long number) {
-        if (host.tracing()) {
-            host.trace(event(kind, subject, sentence, peer, number));
-        }
-    }
-
-    /** Reports this member's nomination, with the election's record. */
-    void nominated(Uid sender, long number, ElectionRecorder recorder) {
+    @Override
+    public void onNominated(Uid sender, long number) {
         ElectionRecord election = host.tracing() ? recorder.read() : null;
         if (election != null) {
             String sentence = "own token returned: nominated for epoch " + epoch.getAsLong();
@@ -93,12 +114,44 @@ final class ElectionTrace {
         }
     }
 
-    /** Every member passes the announcement on, so this event puts the record into the history of each. */
-    void announced(Uid receiver, Message.Elected elected, ElectionRecorder recorder) {
-        if (host.tracing()) {
-            String sentence = "announced " + elected.leader().shortForm() + " to " + receiver.shortForm();
-            host.trace(event(TraceKind.ELECTED_SENT, elected.leader(), sentence, receiver, elected.number())
+    @Override
+    public void onAnnounced(NodeRef sender, Message.Elected elected, boolean endsAttempt) {
+        if (endsAttempt) {
+            String sentence = elected.leader().shortForm() + " was elected for epoch " + elected.epoch();
+            step(TraceKind.ELECTED, elected.leader(), sentence, sender.uid(), elected.number());
+        }
+    }
+
+    /** The event comes before the datagram, which then carries its logical time. */
+    @Override
+    public void onSending(NodeRef successor, Message message, boolean isRepair) {
+        Uid to = successor.uid();
+        if (message instanceof Message.Token token) {
+            String sentence = "sent the token of " + ElectionRing.nameOf(token.candidate()) + " to " + to.shortForm();
+            step(
+                    isRepair ? TraceKind.TOKEN_REPAIRED : TraceKind.TOKEN_SENT,
+                    token.candidate(),
+                    sentence,
+                    to,
+                    token.number());
+        } else if (host.tracing() && message instanceof Message.Elected elected) {
+            // Every member passes the announcement on, so this event puts the record into the history of each.
+            String sentence = "announced " + elected.leader().shortForm() + " to " + to.shortForm();
+            host.trace(event(TraceKind.ELECTED_SENT, elected.leader(), sentence, to, elected.number())
                     .withRecord(recorder.read()));
+        }
+    }
+
+    @Override
+    public void onLost(Uid member, String sentence) {
+        if (sentence != null) {
+            step(TraceKind.SKIPPED, member, sentence, Uid.NOBODY, 0);
+        }
+    }
+
+    private void step(TraceKind kind, Uid subject, String sentence, Uid peer, long number) {
+        if (host.tracing()) {
+            host.trace(event(kind, subject, sentence, peer, number));
         }
     }
 

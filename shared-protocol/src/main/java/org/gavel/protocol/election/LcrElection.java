@@ -2,185 +2,87 @@ package org.gavel.protocol.election;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import org.gavel.protocol.election.ElectionObserver.Fate;
 import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.host.Host;
-import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.link.WaitFactor;
-import org.gavel.protocol.monitor.TraceKind;
-import org.gavel.protocol.wire.ElectionRecord.Discard;
 import org.gavel.protocol.wire.ElectionRecord.Part;
 import org.gavel.protocol.wire.Message;
 
 /**
- * Chang and Roberts' election for one group, made to end on a ring that changes under it (protocol.md section 6).
- *
- * <p>A member passes a candidate only if it is larger than every one it has seen in this (view, epoch). On FIFO links this is the
- * classical rule, message for message; on a network that reorders, doubles and loses it makes all messages idempotent, and lets a
- * member resend only the largest candidate it has seen. A token of a view that this member has not installed is dropped without an
- * acknowledgement: the sender's resends bring it back after the view arrived; if the view does not come within them, the sender skips
- * this member, so that the election ends without it. Keeping such a token (acknowledged) could lose it for ever.
+ * One member's part in the elections of one group (protocol.md section 6). {@link LcrRule} says what happens to a
+ * token. This class makes that rule end on a ring that loses messages and members: it sends each hop through
+ * {@link RingHops}, skips successors that are silent, and restarts an attempt that cannot succeed.
  */
 public final class LcrElection {
-    private enum Deadline { NO_RESULT, RETRY }
-
-    /** Each failed election doubles the backoff of the next, up to this many. */
-    private static final int BACKOFFS_MAX = 4;
+    /** A successor is skipped after this many resends. At 20 % loss, that happens to one living one in 500. */
+    private static final int RESENDS_MAX = 5;
 
     private final NodeRef self;
     private final Host host;
     private final ElectionListener listener;
-    private final ElectionSettings settings;
     private final ElectionRing ring;
     private final RingHops hops;
     private final HopGate gate;
-    private final ElectionTrace trace;
+    private final ElectionDeadline deadline;
     private final ElectionRecorder recorder;
-    private final Timers<Deadline> timers;
+    private final ElectionTrace trace;
 
     private ElectionState state = ElectionState.IDLE;
     private long epoch;
-    /** A leader of this epoch serves, or served: tokens up to it are stale. */
-    private long concludedEpoch;
-    /** Largest candidate seen; null before the first. NOBODY stands for an election that a non-candidate started. */
-    private Uid best;
-    private Uid bestInitiator;
-    private int bestHops;
-    private Uid leader = Uid.NOBODY;
-    /** Counts entries into an epoch: what was put off to the end of the pass checks that it is still meant. */
-    private long round;
-    /** The elections that have timed out since a leader last served, and the round of the latest. */
-    private int failures;
-    private long failedRound;
 
-    public LcrElection(long group, NodeRef self, Host host, Links links, ElectionListener listener, ElectionSettings settings) {
+    /** A leader of this epoch serves or has served, so tokens up to it are stale. */
+    private long concludedEpoch;
+
+    /** The highest ID that this member has sent, or null. A member that is no candidate begins with NOBODY. */
+    private Uid highest;
+
+    /** The member that began the attempt, and the hops so far, according to the token of {@link #highest}. */
+    private Uid initiator;
+
+    private int hopCount;
+    private Uid nominee = Uid.NOBODY;
+
+    /** Counts the attempts, so that a step that was put off can tell whether it is still wanted. */
+    private long attempt;
+
+    public LcrElection(long group, NodeRef self, Host host, Links links, ElectionListener listener) {
+        this(group, self, host, links, listener, RESENDS_MAX);
+    }
+
+    /** Creates an election that resends each hop this many times. The model checker needs fewer than a network. */
+    public LcrElection(long group, NodeRef self, Host host, Links links, ElectionListener listener, int resendsMax) {
         this.self = self;
         this.host = host;
         this.listener = listener;
-        this.settings = settings;
-        this.ring = new ElectionRing(self.uid(), listener);
-        this.hops = new RingHops(group, host, links, settings, this::waitFactor, this::hopGraceMs,
-                (successor, why) -> becomeSkipping(successor, Part.SILENT, why));
-        this.recorder = new ElectionRecorder(self.uid(), host, ring, listener);
-        this.gate = new HopGate(group, ring, links, () -> Math.max(epoch, concludedEpoch));
-        this.trace = new ElectionTrace(group, self.uid(), host, ring, () -> epoch);
-        this.timers = new Timers<>(host, this::onTimer);
+        ring = new ElectionRing(self.uid(), listener);
+        hops = new RingHops(group, host, links, resendsMax, this::hopMs, this::isSilent, this::onUnacknowledged);
+        gate = new HopGate(group, ring, links, () -> Math.max(epoch, concludedEpoch));
+        deadline = new ElectionDeadline(host, listener, ring, this::retry);
+        recorder = new ElectionRecorder(self.uid(), host, ring, listener);
+        trace = new ElectionTrace(group, self.uid(), host, ring, recorder, () -> epoch);
     }
 
-    // ---------------------------------------------------------------- calls from the roles
-
-    /**
-     * The ring as of a view: all members in ring order and which of them stand for election. A newer view restarts a running election
-     * in it, with the same epoch; an older one is ignored; the same one only refreshes the candidates.
-     */
-    public void installRing(ViewId view, List<NodeRef> ringInOrder, Set<Uid> candidates) {
-        if (!ring.install(view, ringInOrder, candidates)) {
-            standIfCandidateNow();
-            return;
-        }
-        gate.forgetSeen();
-        hops.abandonAll();
-        if (!ring.selfIsMember()) {
-            becomeIdle();
-        } else if (isRunning()) {
-            recorder.tally().onOtherView();
-            enter(epoch, "view " + view + " was installed in the meantime");
-        }
+    private void report(Consumer<ElectionObserver> step) {
+        step.accept(recorder);
+        step.accept(trace);
     }
 
-    /** This member is believed dead: the ring is repaired at once. If it was the largest candidate, the election starts over. */
-    public void dead(Uid uid) {
-        if (!ring.isDead(uid) || !isRunning()) {
-            return;
-        }
-        recorder.tally().onLost(uid);
-        if (uid.equals(leader) || uid.equals(best)) {
-            restartAbove(epoch, uid.shortForm() + ", the candidate with the highest ID, died");
-        } else if (state == ElectionState.OUTBID && ring.othersAreDead()) {
-            restartAbove(epoch, "no other member is left");
-        } else if (ring.wasSuccessor(ring.memberOf(uid))) {
-            trace.step(TraceKind.SKIPPED, uid, "successor " + uid.shortForm() + " died");
-            hops.abandonTo(ring.memberOf(uid));
-            repair();
-        }
-        standIfCandidateNow();
-    }
+    // ---------------------------------------------------------------- tokens and announcements
 
-    /** This member lives after all (or was heard again): it gets tokens again. */
-    public void alive(Uid uid) {
-        ring.markAlive(uid);
-    }
-
-    /** Starts an election for {@code epoch} (or the next one above all concluded); nothing happens while one of this or a higher epoch runs. */
-    public void start(long wantedEpoch, String why) {
-        long wanted = Math.max(wantedEpoch, concludedEpoch + 1);
-        if (ring.selfIsMember() && !(isRunning() && epoch >= wanted)) {
-            enter(wanted, why);
-        }
-    }
-
-    /** A leader of this epoch serves: an election of it, or of a lower one, is over. */
-    public void concluded(long servingEpoch) {
-        concludedEpoch = Math.max(concludedEpoch, servingEpoch);
-        if (!isRunning() || epoch <= concludedEpoch) {
-            becomeIdle();
-        }
-    }
-
-    /** Starts an election after a while, unless a leader serves or another member starts one before. */
-    public void awaitLeader() {
-        if (!timers.isRunning(Deadline.NO_RESULT) && !timers.isRunning(Deadline.RETRY)) {
-            timers.set(Deadline.NO_RESULT, settings.takeOverMs() + listener.graceMs() + backoffMs());
-        }
-    }
-
-    /** Returns how many elections in a row have produced no leader. */
-    public int failures() {
-        return failures;
-    }
-
-    /** The group is over, or this member leaves it. */
-    public void stop() {
-        becomeIdle();
-        hops.abandonAll();
-    }
-
-    public boolean isRunning() {
-        return state != ElectionState.IDLE;
-    }
-
-    public ElectionStatus status() {
-        NodeRef next = ring.successor();
-        return new ElectionStatus(state, ring.view(), epoch, ring.selfIsCandidate(), best == null ? Uid.NOBODY : best, leader, trace.forwarded(),
-                trace.discarded(), bestHops, next == null ? Uid.NOBODY : next.uid(), trace.reason());
-    }
-
-    /** Returns what this member's token has brought back, or null if no record is kept. It is for {@link ElectionListener#onNominated}. */
-    public ElectionResult result() {
-        return recorder.result(bestInitiator);
-    }
-
-    /** Notes for the record that this member got no quorum of promises. */
-    public void onNoQuorum() {
-        recorder.tally().onNoQuorum();
-    }
-
-    public ElectionCounters counters() {
-        return hops.counters(gate.dropped());
-    }
-
-    // ---------------------------------------------------------------- messages
-
-    /** TOKEN, ELECTED, TOKEN_ACK, ELECTION_STALE of this group; others are not meant for here. */
+    /** Handles a token, an announcement, or the answer to either. */
     public void onMessage(PeerId from, Message message) {
         NodeRef sender = ring.member(from);
-        if (message instanceof Message.Token token && token.epoch() > concludedEpoch && (sender == null || !token.view().equals(ring.view()))) {
-            recorder.tally().onOtherView();
+        if (message instanceof Message.Token token
+                && token.epoch() > concludedEpoch
+                && (sender == null || !token.view().equals(ring.view()))) {
+            report(ElectionObserver::onOtherView);
         }
         if (sender == null) {
             gate.drop();
@@ -197,284 +99,377 @@ public final class LcrElection {
     }
 
     private void onToken(NodeRef sender, Message.Token token) {
-        if (!gate.admit(sender, token.view(), token.epoch(), Math.max(epoch, concludedEpoch + 1), token.number(), token.hops())) {
+        long lowestEpoch = Math.max(epoch, concludedEpoch + 1);
+        if (!gate.admit(sender, token.view(), token.epoch(), lowestEpoch, token.number(), token.hops())) {
             return;
         }
         if (!isRunning() || token.epoch() > epoch) {
-            becomeJoining(token.epoch(), "token from " + sender);
+            beginAttempt(token.epoch(), "token from " + sender, false);
         }
-        Uid candidate = token.candidate();
-        ring.unskip(candidate);
-        if (leader.isNobody()) {
-            recorder.learn(token.trail());
-        }
-        if (state == ElectionState.NOMINATED || state == ElectionState.DECIDED) {
-            trace.discard(sender, token, Discard.SUPERSEDED, leader.shortForm() + " is already elected");
-        } else if (candidate.equals(self.uid())) {
-            onOwnToken(sender, token);
-        } else if (best != null && candidate.compareTo(best) <= 0) {
-            trace.discard(sender, token, best.equals(self.uid()) ? Discard.OWN_ID_HIGHER : Discard.SUPERSEDED,
-                    candidate.equals(best) ? "already forwarded" : "lower than " + best.shortForm());
-        } else if (best == null && ring.selfIsCandidate() && candidate.compareTo(self.uid()) < 0) {
-            trace.discard(sender, token, Discard.OWN_ID_HIGHER, "lower than " + self.uid().shortForm() + ", which takes its place");
-            becomeParticipant(token.initiator(), token.hops());
-        } else if (ring.isNamedThoughDead(candidate) || ring.othersAreDead()) {
-            // The verdict on the candidate overtook its token: to pass it on would be to wait for one that never comes home.
-            trace.discard(sender, token, Discard.CANDIDATE_DEAD, "its candidate is dead");
-            restartAbove(epoch, candidate.shortForm() + " is a candidate but is dead");
-        } else {
-            pass(sender, token);
+        ring.unskip(token.candidate());
+        Fate fate = fateOf(token.candidate());
+        report(observer -> observer.onToken(sender, token, fate, highest));
+        switch (fate) {
+            case FORWARDED -> send(token.candidate(), token);
+            case REPLACED -> send(self.uid(), token);
+            case RETURNED -> becomeNominated(sender.uid(), token.number());
+            case CANDIDATE_DEAD -> restart(token.candidate().shortForm() + " is a candidate but is dead");
+            case DISCARDED, TOO_LATE -> {}
         }
     }
 
-    private void onOwnToken(NodeRef sender, Message.Token token) {
-        if (state == ElectionState.PARTICIPANT) {
-            recorder.follow(token.trail());
-            becomeNominated(sender.uid(), token.number());
-        } else {
-            trace.discard(sender, token, Discard.SUPERSEDED, "own token, but " + (best == null ? "this node is not a candidate" : best.shortForm() + " is higher"));
+    private Fate fateOf(Uid candidate) {
+        if (!nominee.isNobody()) {
+            return Fate.TOO_LATE;
         }
+        return switch (LcrRule.apply(candidate, self.uid(), ring.selfIsCandidate(), highest)) {
+            case WIN -> Fate.RETURNED;
+            case REPLACE -> Fate.REPLACED;
+            case DISCARD -> Fate.DISCARDED;
+            // A verdict may overtake its candidate's token, which would then never return.
+            case FORWARD ->
+                ring.isNamedThoughDead(candidate) || ring.othersAreDead() ? Fate.CANDIDATE_DEAD : Fate.FORWARDED;
+        };
     }
 
-    private void pass(NodeRef sender, Message.Token token) {
-        best = token.candidate();
-        bestInitiator = token.initiator();
-        bestHops = token.hops();
-        recorder.follow(token.trail());
-        becomeOutbid();
-        trace.forward(sender, token);
-        sendBest(false);
+    /** Sends this ID in the place of a token that has arrived. */
+    private void send(Uid candidate, Message.Token arrived) {
+        setHighest(candidate, arrived.initiator(), arrived.hops());
+        deadline.onProgress();
+        sendToken(false);
     }
 
     private void onElected(NodeRef sender, Message.Elected elected) {
-        // The leader's first view may overtake its announcement, which still finishes its lap in the view in which it began.
-        boolean isOvertaken = !isRunning() && elected.epoch() == concludedEpoch && ring.selfIsMember() && ring.view().isNewerThan(elected.view());
+        // The leader's first view may overtake its announcement, which still finishes its lap in the earlier view.
+        boolean isOvertaken = !isRunning()
+                && elected.epoch() == concludedEpoch
+                && ring.selfIsMember()
+                && ring.view().isNewerThan(elected.view());
         ViewId view = isOvertaken ? ring.view() : elected.view();
-        if (!gate.admit(sender, view, elected.epoch(), Math.max(epoch, concludedEpoch), elected.number(), elected.hops())) {
-            return;
+        long lowestEpoch = Math.max(epoch, concludedEpoch);
+        if (!gate.admit(sender, view, elected.epoch(), lowestEpoch, elected.number(), elected.hops())
+                || elected.leader().equals(self.uid())
+                || elected.epoch() <= epoch && !nominee.isNobody()) {
+            return; // It is stale, has finished its lap, or was repeated by a repair.
         }
-        boolean running = isRunning() && elected.epoch() == epoch;
-        boolean known = elected.epoch() <= epoch && !leader.isNobody();
-        if (elected.leader().equals(self.uid()) || known) {
-            return; // home again, or doubled by a repair
-        }
-        if (!running && elected.epoch() > concludedEpoch) {
-            becomeJoining(elected.epoch(), "announcement from " + sender);
+        if (!(isRunning() && elected.epoch() == epoch) && elected.epoch() > concludedEpoch) {
+            beginAttempt(elected.epoch(), "announcement from " + sender, false);
         }
         epoch = elected.epoch();
-        hops.abandonToken();
-        leader = elected.leader();
-        recorder.adopt(elected.trail());
-        best = leader; // a larger one that was seen has ended, or never came round: its end need not begin this anew
-        if (isRunning()) {
-            becomeDecided(sender.uid(), elected.number());
-        }
+        setNominee(elected.leader(), ElectionState.DECIDED);
+        report(observer -> observer.onAnnounced(sender, elected, isRunning()));
         sendElected(elected.view(), elected.hops() + 1, false);
-        listener.onElected(epoch, leader);
-        if (isRunning() && ring.isNamedThoughDead(leader)) {
-            // The verdict on the nominee overtook its announcement: without this nothing would happen for takeOverMs.
-            restartAbove(epoch, leader.shortForm() + " was announced as the leader but is dead");
+        listener.onElected(epoch, nominee);
+        if (isRunning() && ring.isNamedThoughDead(nominee)) {
+            restart(nominee.shortForm() + " was announced as the leader but is dead");
         }
     }
 
-    /**
-     * The receiver of a token (or Elected) is ahead. Of a newer epoch: join it there. Of a newer view: it takes nothing from this one,
-     * so the token goes round without it until this member has the view as well.
-     */
+    /** The successor is ahead. This member joins it in a later epoch, but must do without it in a later view. */
     private void onStale(NodeRef sender, Message.ElectionStale stale) {
         if (!isRunning() || stale.epoch() > EpochGeneration.EPOCH_MAX) {
             return;
         }
         if (stale.view().isNewerThan(ring.view())) {
-            becomeSkipping(sender, Part.AHEAD, "it has a newer view, " + stale.view());
+            skipAndRepair(sender, Part.AHEAD, "it has a newer view, " + stale.view());
         } else if (EpochGeneration.isHigher(stale.epoch(), epoch)) {
-            becomeSkipping(sender, Part.AHEAD, "it was resumed by an operator's command");
+            skipAndRepair(sender, Part.AHEAD, "it was resumed by an operator's command");
         } else if (stale.view().equals(ring.view()) && stale.epoch() >= epoch) {
             hops.abandonTo(sender);
             if (stale.epoch() > epoch) {
-                enter(stale.epoch(), sender + " is at epoch " + stale.epoch());
+                initiate(stale.epoch(), sender + " is at epoch " + stale.epoch());
             }
         }
     }
 
     // ---------------------------------------------------------------- transitions
 
-    /** Begins an epoch by own will. The first token leaves at the end of the pass, so that news of the same pass can still stop it. */
-    private void enter(long newEpoch, String why) {
-        becomeJoining(newEpoch, why);
-        trace.step(TraceKind.STARTED, self.uid(), "election for epoch " + newEpoch + " in view " + ring.view() + ": " + why);
-        boolean stands = ring.selfIsCandidate();
-        state = stands ? ElectionState.PARTICIPANT : ElectionState.RELAY;
-        best = stands ? self.uid() : Uid.NOBODY;
-        bestInitiator = self.uid();
-        long thisRound = round;
+    private void beginAttempt(long newEpoch, String reason, boolean isOwn) {
+        hops.abandonAll();
+        attempt++;
+        state = ElectionState.RELAY;
+        epoch = newEpoch;
+        highest = null;
+        initiator = null;
+        hopCount = 0;
+        nominee = Uid.NOBODY;
+        deadline.onAttempt();
+        report(observer -> observer.onAttempt(newEpoch, reason, isOwn));
+    }
+
+    /** The first token leaves at the end of the event-loop iteration, so that a higher one may still replace it. */
+    private void initiate(long newEpoch, String reason) {
+        beginAttempt(newEpoch, reason, true);
+        setHighest(ring.selfIsCandidate() ? self.uid() : Uid.NOBODY, self.uid(), 0);
+        long begun = attempt;
         host.atEndOfPass(() -> {
-            boolean untouched = bestHops == 0 && (state == ElectionState.PARTICIPANT || state == ElectionState.RELAY);
-            if (round == thisRound && untouched) {
-                sendBest(false);
+            if (attempt == begun && hopCount == 0 && isRunning() && nominee.isNobody()) {
+                sendToken(false);
             }
         });
     }
 
-    /** No candidate was found so far, and this member has become one: it stands, one epoch higher. */
-    private void standIfCandidateNow() {
-        if (state == ElectionState.RELAY && ring.selfIsCandidate() && (best == null || best.isNobody())) {
-            restartAbove(epoch, "this member has become a candidate");
+    private void setHighest(Uid candidate, Uid itsInitiator, int itsHops) {
+        highest = candidate;
+        initiator = itsInitiator;
+        hopCount = itsHops;
+        if (candidate.equals(self.uid())) {
+            state = ElectionState.PARTICIPANT;
+        } else {
+            state = ring.selfIsCandidate() && !candidate.isNobody() ? ElectionState.OUTBID : ElectionState.RELAY;
         }
     }
 
-    /** An empty sheet for this epoch; what the first token makes of it follows. */
-    private void becomeJoining(long newEpoch, String why) {
-        hops.abandonAll();
-        timers.cancelAll();
-        round++;
-        state = ElectionState.RELAY;
-        epoch = newEpoch;
-        best = null;
-        bestInitiator = null;
-        bestHops = 0;
-        leader = Uid.NOBODY;
-        trace.begin(why);
-        recorder.begin();
-        recorder.tally().onAttempt(newEpoch);
-        expectResultIn(settings.noResultMs());
-    }
-
-    private void becomeParticipant(Uid initiator, int hopCount) {
-        state = ElectionState.PARTICIPANT;
-        best = self.uid();
-        bestInitiator = initiator;
-        bestHops = hopCount;
-        sendBest(false);
-    }
-
-    private void becomeOutbid() {
-        state = ring.selfIsCandidate() && !best.isNobody() ? ElectionState.OUTBID : ElectionState.RELAY;
+    /** A higher ID that was seen has lost all the same, so its death no longer matters. */
+    private void setNominee(Uid winner, ElectionState next) {
+        nominee = winner;
+        highest = winner;
+        hops.abandonToken();
+        if (isRunning()) {
+            state = next;
+            deadline.onNomination();
+        }
     }
 
     private void becomeNominated(Uid sender, long number) {
-        state = ElectionState.NOMINATED;
-        leader = self.uid();
-        hops.abandonToken();
-        timers.cancel(Deadline.RETRY);
-        expectResultIn(settings.takeOverMs());
-        recorder.tally().onNomination();
-        trace.nominated(sender, number, recorder);
+        setNominee(self.uid(), ElectionState.NOMINATED);
+        report(observer -> observer.onNominated(sender, number));
         sendElected(ring.view(), 1, false);
         listener.onNominated(epoch);
     }
 
-    private void becomeDecided(Uid sender, long number) {
-        state = ElectionState.DECIDED;
-        recorder.tally().onNomination();
-        timers.cancel(Deadline.RETRY);
-        expectResultIn(settings.takeOverMs());
-        trace.step(TraceKind.ELECTED, leader, leader.shortForm() + " was elected for epoch " + epoch, sender, number);
-    }
-
     private void becomeIdle() {
-        failures = 0;
-        recorder.tally().end();
         state = ElectionState.IDLE;
-        timers.cancelAll();
+        deadline.end();
         hops.abandonToken();
+        report(ElectionObserver::onEnded);
     }
 
-    /** The successor does not take the token: the next one gets the best candidate seen. */
-    private void becomeSkipping(NodeRef successor, Part part, String why) {
-        ring.skip(successor.uid(), part);
-        recorder.tally().onLost(successor.uid());
-        hops.abandonTo(successor);
-        trace.step(TraceKind.SKIPPED, successor.uid(), "skipped successor " + successor.uid().shortForm() + ": " + why);
-        repair();
-        listener.onSkipped(successor);
-    }
+    // ---------------------------------------------------------------- hops and skipping
 
-    // ---------------------------------------------------------------- sending
-
-    /** What a lost successor may have taken with it is sent to the next one; who has seen it before swallows it. */
-    private void repair() {
-        if (!leader.isNobody()) {
-            sendElected(ring.view(), 1, true);
-        } else if (isRunning() && best != null) {
-            sendBest(true);
-        }
-    }
-
-    private void sendBest(boolean repair) {
-        NodeRef next = ring.successor();
+    private void sendToken(boolean isRepair) {
+        NodeRef next = answeringSuccessor();
         if (next != null) {
-            boolean stands = state != ElectionState.RELAY && self.uid().compareTo(best) <= 0;
-            recorder.tally().onSent();
-            Message.Token token = new Message.Token(ring.view(), epoch, best, bestInitiator, bestHops + 1, hops.nextNumber(), recorder.extended(stands));
-            String sentence = "sent the token of " + ElectionRing.nameOf(best) + " to " + next.uid().shortForm();
-            // The event comes first, so that the datagram carries its logical time.
-            trace.step(repair ? TraceKind.TOKEN_REPAIRED : TraceKind.TOKEN_SENT, best, sentence, next.uid(), token.number());
-            hops.sendToken(next, token, repair);
+            boolean isCandidate = state != ElectionState.RELAY && self.uid().compareTo(highest) <= 0;
+            Message.Token token = new Message.Token(
+                    ring.view(),
+                    epoch,
+                    highest,
+                    initiator,
+                    hopCount + 1,
+                    hops.nextNumber(),
+                    recorder.extended(isCandidate));
+            report(observer -> observer.onSending(next, token, isRepair));
+            hops.sendToken(next, token, isRepair);
         } else if (state == ElectionState.PARTICIPANT) {
-            host.atEndOfPass(this::nominateIfAlone);
-        }
-    }
-
-    private void nominateIfAlone() {
-        if (state == ElectionState.PARTICIPANT && ring.successor() == null) {
-            recorder.follow(recorder.extended(true));
-            becomeNominated(Uid.NOBODY, 0);
-        }
-    }
-
-    private void sendElected(ViewId view, int hopCount, boolean repair) {
-        NodeRef next = ring.successor();
-        if (next != null) {
-            recorder.tally().onSent();
-            Message.Elected elected = new Message.Elected(view, epoch, leader, hopCount, hops.nextNumber(), recorder.trail());
-            trace.announced(next.uid(), elected, recorder);
-            hops.sendElected(next, elected, repair);
-        }
-    }
-
-    // ---------------------------------------------------------------- timers
-
-    /** A token's lap and the nominee's round of promises both take longer in a large ring. */
-    private void expectResultIn(long ms) {
-        timers.set(Deadline.NO_RESULT, ms + (waitFactor() - 1) * settings.noResultMs() + waitFactor() * listener.graceMs() + backoffMs());
-    }
-
-    private int waitFactor() {
-        return WaitFactor.of(ring.size());
-    }
-
-    /** A suspected successor has had its extra time already. Waiting for it again would let the other members' elections time out. */
-    private long hopGraceMs(NodeRef successor) {
-        return (listener.health().of(successor.peer()) == Health.SUSPECTED ? 0 : waitFactor() * listener.graceMs()) + backoffMs() / 4;
-    }
-
-    private long backoffMs() {
-        return ((1L << failures) - 1) * settings.noResultMs() / 2;
-    }
-
-    private void onTimer(Deadline deadline) {
-        if (deadline == Deadline.NO_RESULT) {
-            if (isRunning() && failedRound != round) {
-                failedRound = round;
-                failures = Math.min(BACKOFFS_MAX, failures + 1);
-            }
-            timers.set(Deadline.RETRY, Math.floorMod(host.random(), settings.jitterMs() + 1));
-        } else {
-            long thisRound = round;
-            timers.set(Deadline.NO_RESULT, settings.noResultMs());
-            listener.beforeRetry(() -> {
-                if (round == thisRound && isRunning()) {
-                    restartAbove(epoch, "epoch " + epoch + " elected no leader");
-                } else if (!isRunning()) {
-                    start(listener.highestEpoch() + 1, "there is still no leader");
+            host.atEndOfPass(() -> {
+                if (state == ElectionState.PARTICIPANT && ring.successor() == null) {
+                    becomeNominated(Uid.NOBODY, 0);
                 }
             });
         }
     }
 
-    private void restartAbove(long failedEpoch, String why) {
-        enter(Math.max(Math.max(failedEpoch, concludedEpoch), listener.highestEpoch()) + 1, why);
+    private void sendElected(ViewId view, int itsHops, boolean isRepair) {
+        NodeRef next = answeringSuccessor();
+        if (next != null) {
+            Message.Elected elected =
+                    new Message.Elected(view, epoch, nominee, itsHops, hops.nextNumber(), recorder.trail());
+            report(observer -> observer.onSending(next, elected, isRepair));
+            hops.sendElected(next, elected, isRepair);
+        }
+    }
+
+    private NodeRef answeringSuccessor() {
+        NodeRef next = ring.successor();
+        while (next != null && isSilent(next)) {
+            skip(next, Part.SILENT, "it does not answer probes");
+            next = ring.successor();
+        }
+        return next;
+    }
+
+    /** A member that has left probes unanswered is not waited for, unless the message must return to it. */
+    private boolean isSilent(NodeRef member) {
+        return listener.isSilent(member) && !member.uid().equals(highest);
+    }
+
+    private long hopMs(NodeRef successor) {
+        boolean isSuspected = listener.health().of(successor.peer()) == Health.SUSPECTED;
+        // After a failed attempt, a skip takes longer too, but only by a fraction of what the next lap may.
+        return ring.waits().hopMs(isSuspected) + deadline.backoffMs() / 16;
+    }
+
+    private void onUnacknowledged(NodeRef successor, String reason) {
+        skipAndRepair(successor, Part.SILENT, reason);
+    }
+
+    private void skipAndRepair(NodeRef successor, Part part, String reason) {
+        skip(successor, part, reason);
+        repair();
+        listener.onSkipped(successor);
+    }
+
+    private void skip(NodeRef successor, Part part, String reason) {
+        ring.skip(successor.uid(), part);
+        hops.abandonTo(successor);
+        String sentence = "skipped successor " + successor.uid().shortForm() + ": " + reason;
+        report(observer -> observer.onLost(successor.uid(), sentence));
+    }
+
+    /** Sends the next member what a lost successor may have taken with it. One that has seen it before discards it. */
+    private void repair() {
+        if (!nominee.isNobody()) {
+            sendElected(ring.view(), 1, true);
+        } else if (isRunning() && highest != null) {
+            deadline.onProgress();
+            sendToken(true);
+        }
+    }
+
+    // ---------------------------------------------------------------- starts and restarts
+
+    /** Starts an election for this epoch, or above the last leader's, unless one of at least that epoch is running. */
+    public void start(long wantedEpoch, String reason) {
+        long wanted = Math.max(wantedEpoch, concludedEpoch + 1);
+        if (ring.selfIsMember() && !(isRunning() && epoch >= wanted)) {
+            initiate(wanted, reason);
+        }
+    }
+
+    /** Starts an election after a while, unless a leader serves or another member starts one before. */
+    public void awaitLeader() {
+        deadline.awaitAttempt();
+    }
+
+    /** Gives the nominee of this epoch its time again, because it has asked for a promise or has got its quorum. */
+    public void onTakingOver(long itsEpoch) {
+        if (!isRunning() || itsEpoch >= epoch) {
+            deadline.onNomination();
+        }
+    }
+
+    /** Ends an election of this epoch or a lower one, because a leader of this epoch serves. */
+    public void concluded(long servingEpoch) {
+        concludedEpoch = Math.max(concludedEpoch, servingEpoch);
+        if (!isRunning() || epoch <= concludedEpoch) {
+            becomeIdle();
+        }
+    }
+
+    /** Ends any election, because the group is over or this member leaves it. */
+    public void stop() {
+        becomeIdle();
+        hops.abandonAll();
+    }
+
+    /**
+     * Sets the members in ring order, and those that are candidates. A newer view restarts a running election with the
+     * same epoch. An older one is ignored, and the same one only refreshes the candidates.
+     */
+    public void installRing(ViewId view, List<NodeRef> members, Set<Uid> candidates) {
+        if (!ring.install(view, members, candidates)) {
+            restartIfNowCandidate();
+            return;
+        }
+        gate.forgetSeen();
+        hops.abandonAll();
+        if (!ring.selfIsMember()) {
+            becomeIdle();
+        } else if (isRunning()) {
+            report(ElectionObserver::onOtherView);
+            initiate(epoch, "view " + view + " was installed in the meantime");
+        }
+    }
+
+    /** Repairs the ring after a verdict. The election restarts if the dead member was winning it. */
+    public void dead(Uid uid) {
+        if (!ring.isDead(uid) || !isRunning()) {
+            return;
+        }
+        boolean wasWinning = uid.equals(nominee) || uid.equals(highest);
+        boolean isAlone = state == ElectionState.OUTBID && ring.othersAreDead();
+        boolean needsRepair = !wasWinning && !isAlone && ring.wasSuccessor(ring.memberOf(uid));
+        report(observer -> observer.onLost(uid, needsRepair ? "successor " + uid.shortForm() + " died" : null));
+        if (wasWinning) {
+            restart(uid.shortForm() + ", the candidate with the highest ID, died");
+        } else if (isAlone) {
+            restart("no other member is left");
+        } else if (needsRepair) {
+            hops.abandonTo(ring.memberOf(uid));
+            repair();
+        }
+        restartIfNowCandidate();
+    }
+
+    /** Gives tokens again to a member that has answered. */
+    public void alive(Uid uid) {
+        ring.markAlive(uid);
+    }
+
+    private void restartIfNowCandidate() {
+        if (state == ElectionState.RELAY && ring.selfIsCandidate() && (highest == null || highest.isNobody())) {
+            restart("this member has become a candidate");
+        }
+    }
+
+    private void retry() {
+        if (isRunning()) {
+            restart("epoch " + epoch + " elected no leader");
+        } else {
+            start(listener.highestEpoch() + 1, "there is still no leader");
+        }
+    }
+
+    private void restart(String reason) {
+        long failedEpoch = epoch;
+        initiate(Math.max(Math.max(failedEpoch, concludedEpoch), listener.highestEpoch()) + 1, reason);
         listener.onNoResult(failedEpoch);
+    }
+
+    // ---------------------------------------------------------------- queries and the record
+
+    public boolean isRunning() {
+        return state != ElectionState.IDLE;
+    }
+
+    /** Returns how many elections in a row have produced no leader. */
+    public int failures() {
+        return deadline.failures();
+    }
+
+    /** Returns the other members in the order in which they could get this member's token. */
+    public List<NodeRef> successors() {
+        return ring.successors();
+    }
+
+    public ElectionStatus status() {
+        NodeRef next = ring.successor();
+        return new ElectionStatus(
+                state,
+                ring.view(),
+                epoch,
+                ring.selfIsCandidate(),
+                highest == null ? Uid.NOBODY : highest,
+                nominee,
+                trace.forwarded(),
+                trace.discarded(),
+                hopCount,
+                next == null ? Uid.NOBODY : next.uid(),
+                trace.reason());
+    }
+
+    /** Returns what a nominee's token has brought back, or null if no record is kept. */
+    public ElectionResult result() {
+        return recorder.result(initiator);
+    }
+
+    /** Notes for the record that this member got no quorum of promises. */
+    public void onNoQuorum() {
+        recorder.onNoQuorum();
+    }
+
+    public ElectionCounters counters() {
+        return hops.counters(gate.dropped());
     }
 }

@@ -1,7 +1,7 @@
 package org.gavel.protocol.election;
 
 import java.util.function.BiConsumer;
-import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Timers;
@@ -31,9 +31,9 @@ final class RingHops {
 
     private final long group;
     private final Links links;
-    private final ElectionSettings settings;
-    private final IntSupplier waitFactor;
-    private final ToLongFunction<NodeRef> graceMs;
+    private final int resendsMax;
+    private final ToLongFunction<NodeRef> resendMs;
+    private final Predicate<NodeRef> isSilent;
     private final BiConsumer<NodeRef, String> onGivenUp;
     private final Timers<Kind> timers;
     private final Hop[] underWay = new Hop[Kind.values().length];
@@ -43,13 +43,13 @@ final class RingHops {
     private long resends;
     private long repairs;
 
-    RingHops(long group, Host host, Links links, ElectionSettings settings, IntSupplier waitFactor, ToLongFunction<NodeRef> graceMs,
+    RingHops(long group, Host host, Links links, int resendsMax, ToLongFunction<NodeRef> resendMs, Predicate<NodeRef> isSilent,
              BiConsumer<NodeRef, String> onGivenUp) {
         this.group = group;
         this.links = links;
-        this.settings = settings;
-        this.waitFactor = waitFactor;
-        this.graceMs = graceMs;
+        this.resendsMax = resendsMax;
+        this.resendMs = resendMs;
+        this.isSilent = isSilent;
         this.onGivenUp = onGivenUp;
         lastNumber = host.firstNumber();
         this.timers = new Timers<>(host, this::onTimer);
@@ -111,13 +111,7 @@ final class RingHops {
     private void send(Kind kind, Hop hop) {
         underWay[kind.ordinal()] = hop;
         links.sendUnreliable(hop.to, group, hop.message);
-        timers.set(kind, resendMs(hop));
-    }
-
-    /** The first resend makes up for a lost datagram. A successor that ignores it too is probably busy, and gets longer in a large ring. */
-    private long resendMs(Hop hop) {
-        int factor = hop.resends == 0 ? 1 : waitFactor.getAsInt();
-        return factor * settings.hopResendMs() + graceMs.applyAsLong(hop.to) / (settings.hopResendsMax() + 1);
+        timers.set(kind, resendMs.applyAsLong(hop.to));
     }
 
     private void abandon(Kind kind) {
@@ -127,7 +121,7 @@ final class RingHops {
 
     private void onTimer(Kind kind) {
         Hop hop = underWay[kind.ordinal()];
-        if (hop.resends == settings.hopResendsMax()) {
+        if (hop.resends == resendsMax || isSilent.test(hop.to)) {
             abandon(kind);
             onGivenUp.accept(hop.to, "no acknowledgement after " + hop.resends + " resends");
             return;
@@ -135,6 +129,6 @@ final class RingHops {
         hop.resends++;
         resends++;
         links.sendUnreliable(hop.to, group, hop.message);
-        timers.set(kind, resendMs(hop));
+        timers.set(kind, resendMs.applyAsLong(hop.to));
     }
 }

@@ -5,6 +5,9 @@ import org.gavel.protocol.host.Host;
 
 /** Runs the failure detector's timers, and measures how late they fire. */
 final class DetectorClock {
+    /** An idle Windows wakes a sleeping thread up to this late. */
+    private static final long TICK_MS = 16;
+
     private final Host host;
     private final HeartbeatSettings settings;
     private final Patience patience;
@@ -28,13 +31,18 @@ final class DetectorClock {
                 return;
             }
             long lateMs = Math.max(host.nowMs() - dueMs, host.lastTimerLatenessMs());
-            patience.onTimerLate(lateMs);
+            patience.onTimerLate(lateMs, delayMs == 0 ? lateMs : lateMs - TICK_MS);
             if (lateMs > settings.stallMs() && host.nowMs() - lastStallMs > settings.stallMs()) {
                 lastStallMs = host.nowMs();
                 onStall.accept(lateMs);
             }
             action.accept(lateMs);
         });
+    }
+
+    /** Measures how long this node needs for what it has just sent. An idle node's other timers are rarely late. */
+    void timeWork() {
+        after(0, patience::onWorkDone);
     }
 
     void every(long firstMs, long periodMs, Runnable action) {

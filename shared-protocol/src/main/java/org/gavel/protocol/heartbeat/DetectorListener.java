@@ -2,6 +2,7 @@ package org.gavel.protocol.heartbeat;
 
 import java.util.List;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.Message;
 
 /** Connects the failure detector to a node's groups, on the host's thread. */
@@ -24,6 +25,16 @@ public interface DetectorListener {
     /** Returns the members of the group that has a say on this peer. */
     default List<NodeRef> witnesses(NodeRef peer) {
         return List.of();
+    }
+
+    /** Returns how many members may be sending to this peer at once, or 0 if this node's messages must never wait. */
+    default int senders(PeerId peer) {
+        return 0;
+    }
+
+    /** Returns true if this peer is the ring's latest manager or nominee, which all members monitor. */
+    default boolean isManager(NodeRef peer) {
+        return false;
     }
 
     /** Returns true if this node is a follower of that peer, and could lastingly replace it if it were slow. */

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.gavel.protocol.heartbeat.Suspicion.Evidence;
@@ -14,7 +15,6 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.link.WaitFactor;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.FailureCause;
@@ -36,6 +36,8 @@ public final class FailureDetector {
     private static final int CHECKS_PER_HEARTBEAT = 8;
     private static final long CHECK_MS_MIN = 20;
     private static final int PROBES_OF_DEAF_PEER = 3;
+    private static final int PROBES_PER_PATIENCE_MIN = 4;
+    private static final int PROBERS_AT_FULL_RATE = 16;
     /** The members of an auction never wait for a turn. */
     private static final int POLLS_IN_FIRST_TURN = 5;
 
@@ -68,14 +70,19 @@ public final class FailureDetector {
         return table;
     }
 
-    /** Returns how much longer than usual a step of an election may take, because this node's timers have been late. */
-    public long graceMs() {
-        return patience.graceMs();
+    /** Returns how long this node waits for each step in a group of this size. */
+    public Waits waits(int members) {
+        return patience.waits(members);
     }
 
     /** Returns how long this node would wait for an answer from that one. */
     public long patienceMs(NodeRef peer) {
         return patience.withPeerMs(peer);
+    }
+
+    /** Returns how long this node waits at least before it repeats anything to this peer. */
+    public long repeatPauseMs(PeerId peer) {
+        return patience.repeatPauseMs(peer);
     }
 
     /** Starts the heartbeats, the first within a tenth of the period, and the check for silence. */
@@ -96,6 +103,7 @@ public final class FailureDetector {
         table.rows(this::hasExitedHere).forEach(peer -> peer.runsHere = false);
         table.prune();
         listener.onBeat();
+        clock.timeWork();
     }
 
     /**
@@ -151,9 +159,9 @@ public final class FailureDetector {
         }
     }
 
-    /** Finds out whether a node that is searching for its ring also receives. */
-    public void check(NodeRef node) {
-        suspect(table.findOrAdd(node), FailureCause.DEAF, Evidence.OVERDUE, Source.QUESTION);
+    /** Finds out whether a node answers, monitored or not. The cause is what will be true of it if it does not. */
+    public void check(NodeRef node, FailureCause cause) {
+        suspect(table.findOrAdd(node), cause, Evidence.OVERDUE, Source.QUESTION);
     }
 
     private void suspectSilentPeers() {
@@ -179,7 +187,7 @@ public final class FailureDetector {
         if (running != null && running.evidence.compareTo(claimed) >= 0) {
             if (claimed == Evidence.CRASH) {
                 running.onCrashReported(source);
-                declareIfConfirmed(peer);
+                judge(peer, false);
             }
             return;
         }
@@ -196,7 +204,7 @@ public final class FailureDetector {
             running.strengthen(cause, evidence);
         }
         if (exited) {
-            declareExited(peer);
+            judge(peer, true);
             return;
         }
         if (evidence == Evidence.CRASH) {
@@ -237,14 +245,22 @@ public final class FailureDetector {
     // ---------------------------------------------------------------- rounds of probes (rule 2)
 
     private long untilNextProbeMs(Peer peer) {
-        return peer.lastProbeMs + Suspicion.overdueRoundMs(patienceMs(peer)) - host.nowMs();
+        long pauseMs = Math.max(Suspicion.overdueRoundMs(patienceMs(peer.node)), probePauseMs(peer));
+        return peer.lastProbeMs + pauseMs - host.nowMs();
     }
 
-    /** Only an overdue answer makes all witnesses probe the peer. */
-    private long patienceMs(Peer peer) {
-        return peer.suspicion.evidence == Evidence.OVERDUE
-                ? patience.amongWitnessesMs(peer.node)
-                : patience.withPeerMs(peer.node);
+    /** A busy peer gets fewer probes than rounds. A dead one still gets one in each of its long rounds. */
+    private long probePauseMs(Peer peer) {
+        long patienceMs = patienceMs(peer.node);
+        long pauseMs = repeatPauseMs(peer.node.peer());
+        if (listener.isManager(peer.node) && listener.senders(peer.node.peer()) > PROBERS_AT_FULL_RATE) {
+            // Many witnesses make up for each other's lost probes, and together could overload a living manager.
+            pauseMs = Math.max(pauseMs, Math.max(patienceMs / 2, peer.lastProbeMs - peer.suspicion.beganMs));
+        } else {
+            // One lost datagram must not exhaust the patience.
+            pauseMs = Math.min(pauseMs, patienceMs / PROBES_PER_PATIENCE_MIN);
+        }
+        return peer.health.isDead() ? Math.min(pauseMs, settings.periodMs() / 2) : pauseMs;
     }
 
     private void beginRound(Peer peer) {
@@ -253,7 +269,12 @@ public final class FailureDetector {
         if (peer.health == Health.CONFIRMED_DEAD || isDead && !table.isMember(peer)) {
             return;
         }
-        prober.probe(peer, suspicion.isWaiting(), isDead ? 0 : suspicion.relayedProbes(host.nowMs()));
+        int relayed = isDead ? 0 : suspicion.relayedProbes(host.nowMs());
+        boolean isUrgent = relayed > 0 && (suspicion.evidence == Evidence.CRASH || suspicion.probesRelayed == 0);
+        if (isUrgent || suspicion.isWaiting() || host.nowMs() - peer.lastProbeMs >= probePauseMs(peer)) {
+            prober.probe(peer, suspicion.isWaiting(), relayed);
+            clock.timeWork();
+        }
         // After a verdict, the manager may still need witnesses for an eviction.
         if (peer.monitored && (isDead ? !peer.death.crashed() : suspicion.evidence == Evidence.OVERDUE)) {
             List<NodeRef> witnesses = witnesses(peer);
@@ -262,10 +283,10 @@ public final class FailureDetector {
                 suspicion.poll.beginRound(responsive);
             }
         }
-        later(
-                peer,
-                suspicion.beginRound(isDead, patienceMs(peer), links.resendTimerMs(peer.node)),
-                lateMs -> endRound(peer, lateMs));
+        long roundMs = suspicion.beginRound(isDead, patienceMs(peer.node), links.resendTimerMs(peer.node));
+        // Peers that died together are probed at different times, so that one probe soon meets the network's return.
+        long jitterMs = isDead && roundMs >= settings.periodMs() ? host.random() % (roundMs / 2) : 0;
+        later(peer, roundMs + jitterMs, lateMs -> endRound(peer, lateMs));
     }
 
     private void later(Peer peer, long delayMs, LongConsumer action) {
@@ -281,11 +302,9 @@ public final class FailureDetector {
     private void endRound(Peer peer, long lateMs) {
         Suspicion suspicion = peer.suspicion;
         peer.firstProbeMs = host.nowMs() - peer.firstProbeAgeMs(host.nowMs());
-        suspicion.endRound(lateMs, patienceMs(peer));
+        suspicion.endRound(host.nowMs(), lateMs, patienceMs(peer.node));
         reportUnlessQuiet(peer);
-        if (host.hasEnded(peer.node.process())) {
-            declareExited(peer);
-        } else if (peer.health.isDead() || !declareIfAgreed(peer) && !declareIfConclusive(peer)) {
+        if (!judge(peer, host.hasEnded(peer.node.process()))) {
             beginRound(peer);
         }
     }
@@ -303,9 +322,8 @@ public final class FailureDetector {
             peer.lastHeardMs = host.nowMs();
             peer.everHeard = true;
         } else if (peer.health.isDead()) {
-            if (host.nowMs() - peer.lastProbeMs >= Suspicion.CRASH_ROUND_MS_MIN) {
-                prober.probe(peer, false, 0);
-            }
+            prober.probeUnlessJustProbed(peer);
+            prober.probeAllAfterOutage(settings.periodMs());
         } else if (peer.suspicion.saidGoodbye) {
             awaitSilence(peer);
         } else {
@@ -325,7 +343,7 @@ public final class FailureDetector {
             awaitSilence(peer);
             return;
         }
-        peer.probesSinceAnswer = 0;
+        peer.repeatedProbes = 0;
         peer.everHeard = true;
         if (acquit(peer)) {
             trace(TraceKind.CLEARED, peer, peer.node + " is responding again");
@@ -333,13 +351,9 @@ public final class FailureDetector {
         }
     }
 
-    /**
-     * A node that has stalled has heard nobody, so it accuses nobody. In a large ring, a short stall is more likely
-     * work than sleep, and probing everybody would add to it.
-     */
+    /** A node that has stalled has heard nobody, so it accuses nobody. One that may have slept probes everybody. */
     private void withdrawSuspicions(long stallMs) {
-        boolean mayHaveSlept =
-                stallMs > settings.stallMs() * WaitFactor.of(table.members().size() + 1);
+        boolean mayHaveSlept = stallMs > waits(table.members().size() + 1).sleepMs();
         for (Peer peer : table.rows(row -> !row.health.isDead())) {
             if (acquit(peer)) {
                 trace(
@@ -379,12 +393,20 @@ public final class FailureDetector {
         }
     }
 
-    /** A peer that keeps probing may not be receiving the replies. Nothing else reveals that on an idle link. */
+    /**
+     * A peer that keeps probing may not be receiving the replies. Nothing else reveals that on an idle link. Only the
+     * probes of one suspicion add up, or on a lossy network each suspicion would cause several more.
+     */
     private void onProbe(PeerId from, Address address, Message.Probe probe) {
         responder.onProbe(from, address, probe);
         Peer peer = table.find(from);
-        if (peer != null && ++peer.probesSinceAnswer >= PROBES_OF_DEAF_PEER) {
-            hint(from, FailureCause.DEAF);
+        if (peer != null) {
+            boolean isRepeated = probe.nonce() == peer.probesNonce || probe.nonce() == ~peer.probesNonce;
+            peer.repeatedProbes = isRepeated ? peer.repeatedProbes + 1 : 1;
+            peer.probesNonce = probe.nonce();
+            if (peer.repeatedProbes >= PROBES_OF_DEAF_PEER) {
+                hint(from, FailureCause.DEAF);
+            }
         }
     }
 
@@ -459,7 +481,7 @@ public final class FailureDetector {
     private void onAgreement(PeerId witness, Message.Unreachable answer) {
         for (Peer peer : table.rows(row -> row.suspicion != null && row.nonce == answer.nonce())) {
             peer.suspicion.poll.onAnswer(witness, true);
-            declareIfAgreed(peer);
+            judge(peer, false);
         }
         for (Peer peer : table.rows(row -> row.health == Health.SUSPECTED && ~row.nonce == answer.nonce())) {
             peer.suspicion
@@ -478,58 +500,37 @@ public final class FailureDetector {
             peer.suspicion.poll.adopt(notice.witnesses());
         }
         suspect(peer, notice.cause(), notice.crashed() ? Evidence.CRASH : Evidence.OVERDUE, Source.NOTICE);
-        declareIfAgreed(peer);
+        judge(peer, false);
     }
 
     // ---------------------------------------------------------------- verdicts (rules 5 and 10)
 
-    /** The witnesses alone may be the majority, so a slow node does not hold up an election that others have begun. */
-    private boolean declareIfAgreed(Peer peer) {
-        if (peer.health != Health.SUSPECTED || peer.suspicion.evidence != Evidence.OVERDUE) {
+    /** Declares the suspect dead if the findings allow that, and returns true if it has. */
+    private boolean judge(Peer peer, boolean hasExited) {
+        Suspicion suspicion = peer.suspicion;
+        if (suspicion == null || peer.health.isDead() && !hasExited) {
             return false;
         }
-        List<NodeRef> witnesses = witnesses(peer);
-        long votes = peer.suspicion.votes(witnesses);
-        if (2 * votes > witnesses.size() + 1) {
-            String tally = "; " + votes + " of " + (witnesses.size() + 1) + " nodes cannot reach it";
-            declare(peer, Health.PRESUMED_DEAD, false, unanswered(peer) + (witnesses.isEmpty() ? "" : tally));
-        }
-        return peer.health.isDead();
-    }
-
-    private boolean declareIfConclusive(Peer peer) {
-        if (peer.suspicion.isConclusive(peer.monitored, host.nowMs())) {
-            boolean isProven =
-                    peer.suspicion.saidGoodbye && !peer.node.process().isLasting();
-            declare(
-                    peer,
-                    isProven ? Health.CONFIRMED_DEAD : Health.PRESUMED_DEAD,
-                    peer.suspicion.evidence == Evidence.CRASH,
-                    unanswered(peer));
-        }
-        return peer.health.isDead();
-    }
-
-    private void declareIfConfirmed(Peer peer) {
-        if (peer.suspicion.isCrashConfirmed()) {
-            declare(peer, Health.PRESUMED_DEAD, true, "; another member has had no answer either");
-        }
-    }
-
-    private String unanswered(Peer peer) {
-        return "; no answer within " + (host.nowMs() - peer.suspicion.beganMs) + " ms";
+        Findings findings = suspicion.findings(hasExited, peer.monitored, witnesses(peer));
+        Optional<Findings.Grounds> verdict = findings.grounds();
+        verdict.ifPresent(grounds -> {
+            boolean isProven = hasExited
+                    ? host.hasEnded(peer.node.process())
+                    : suspicion.saidGoodbye && !peer.node.process().isLasting();
+            if (hasExited && !isProven) {
+                reportUnlessQuiet(peer);
+            }
+            if (grounds.isCrash()) {
+                links.onCrashed(peer.node);
+            }
+            String reason = findings.describe(grounds, host.nowMs() - suspicion.beganMs);
+            declare(peer, isProven ? Health.CONFIRMED_DEAD : Health.PRESUMED_DEAD, grounds.isCrash(), reason);
+        });
+        return verdict.isPresent();
     }
 
     private boolean hasExitedHere(Peer peer) {
         return peer.runsHere && host.processState(peer.node.process()) == Host.ProcessState.ENDED;
-    }
-
-    private void declareExited(Peer peer) {
-        boolean isProven = host.hasEnded(peer.node.process());
-        if (!isProven) {
-            reportUnlessQuiet(peer);
-        }
-        declare(peer, isProven ? Health.CONFIRMED_DEAD : Health.PRESUMED_DEAD, true, "; its process has ended");
     }
 
     /** Records a death that needs no probes: that of a restarted or a forgotten node. */

@@ -51,7 +51,7 @@ public record HeartbeatSettings(long periodMs, boolean crashHints) {
         return unacknowledgedMs();
     }
 
-    /** Returns how long an election may run without nominating anybody. A token can skip two members in this time. */
+    /** Returns how long a member waits for the next token on a network without delay. */
     public long noResultMs() {
         return takeOverMs() / 2;
     }

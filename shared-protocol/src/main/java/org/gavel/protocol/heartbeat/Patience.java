@@ -7,16 +7,11 @@ import org.gavel.protocol.host.Lateness;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.link.WaitFactor;
 
 /**
- * The adaptive timeout: how long this node waits for a peer's answer (protocol.md section 5, rule 7).
- *
- * <p>At the default heartbeat, it is {@code 2 × rtt + max(500 + min(16 × own, 225), min(5 × own, 1000), 5 × peer)} ms.
- * Here {@code rtt} is the link's round-trip time, {@code own} is how late this node's timers have recently fired, and
- * {@code peer} is how late the peer's probe replies have recently been. Both count up to 1 s. The value {@code own}
- * halves every 10 s, and {@code peer} every two minutes. Among many witnesses, what {@code own} adds to the 500 ms is
- * multiplied by their {@link WaitFactor}.
+ * Measures how late this node and its peers are, and says how long it waits for an answer (protocol.md section 5, rule
+ * 7). That is twice the link's round trip, plus the longer of {@link Waits#patienceMs} and five times the lateness of
+ * the peer's probe replies.
  *
  * <p>In a lab, which is any cluster but a hosted event, a follower allows its auctioneer at most five times its own
  * lateness. Punctual followers therefore replace an auctioneer that keeps stalling. There is no such limit for the
@@ -28,8 +23,6 @@ final class Patience {
     /** The next stall may be this much longer than those that were seen. */
     private static final int FACTOR = 5;
 
-    private static final int BUSY_FACTOR = 16;
-
     private static final int ROUND_TRIPS = 2;
     private static final int PEERS_MAX = 256;
     private static final long OWN_HALF_LIFE_MS = 10_000;
@@ -37,12 +30,28 @@ final class Patience {
     /** A peer's delays show only when somebody waits for it, so they are remembered for longer. */
     private static final long PEER_HALF_LIFE_MS = 120_000;
 
+    /** The round trip is taken to be that of a poor Wi-Fi until probes have shown another. */
+    private static final long FIRST_ROUND_TRIP_MS = 50;
+
+    private static final long ROUND_TRIP_MS_MAX = 200;
+
+    /** Two delays this close together show a busy machine, and not a garbage collection. */
+    private static final long BUSY_WINDOW_MS = 2_500;
+
     private final Host host;
     private final Links links;
     private final HeartbeatSettings settings;
     private final DetectorListener listener;
     private final Lateness own = new Lateness(OWN_HALF_LIFE_MS);
+    private final Lateness busy = new Lateness(OWN_HALF_LIFE_MS);
     private final Map<PeerId, Lateness> peers = BoundedCollections.map(PEERS_MAX);
+
+    /** How late each peer's replies are at present, which is the length of its queue. */
+    private final Map<PeerId, Lateness> queues = BoundedCollections.map(PEERS_MAX);
+
+    private long roundTripMs = FIRST_ROUND_TRIP_MS;
+    private long lastDelayMs;
+    private long lastDelayEndedMs = Peer.NEVER;
 
     Patience(Host host, Links links, HeartbeatSettings settings, DetectorListener listener) {
         this.host = host;
@@ -51,12 +60,30 @@ final class Patience {
         this.listener = listener;
     }
 
-    void onTimerLate(long ms) {
+    /** Records a timer's lateness, and the part of it that the system's clock does not explain. */
+    void onTimerLate(long ms, long busyMs) {
         add(own, ms);
+        long nowMs = host.nowMs();
+        // A timer that was due before the last delay ended has waited in that same delay.
+        if (busyMs > 0 && nowMs - ms >= lastDelayEndedMs) {
+            busy.add(nowMs - ms - lastDelayEndedMs > BUSY_WINDOW_MS ? 0 : Math.min(busyMs, lastDelayMs), nowMs);
+            lastDelayMs = Math.min(busyMs, settings.stallMs());
+            lastDelayEndedMs = nowMs;
+        }
+    }
+
+    /** Work that took no time shows that the earlier delays were pauses, and not a lack of processor time. */
+    void onWorkDone(long ms) {
+        if (ms == 0) {
+            lastDelayMs = 0;
+            busy.halve();
+        }
     }
 
     void onReplyLate(PeerId peer, long ms) {
         add(peers.computeIfAbsent(peer, any -> new Lateness(PEER_HALF_LIFE_MS)), ms);
+        add(queues.computeIfAbsent(peer, any -> new Lateness(OWN_HALF_LIFE_MS)), ms);
+        roundTripMs += (Math.min(ms, ROUND_TRIP_MS_MAX) - roundTripMs) / 4;
     }
 
     /** A delay of three heartbeats was a sleep or a freeze, and says nothing about a machine's speed. */
@@ -66,41 +93,23 @@ final class Patience {
         }
     }
 
-    long graceMs() {
-        return 2 * own.at(host.nowMs());
+    Waits waits(int members) {
+        return new Waits(settings, members, roundTripMs, own.at(host.nowMs()), busy.at(host.nowMs()));
+    }
+
+    long repeatPauseMs(PeerId peer) {
+        int senders = listener.senders(peer);
+        Lateness queue = queues.get(peer);
+        return senders == 0 ? 0 : waits(senders).repeatMs(queue == null ? 0 : queue.at(host.nowMs()));
     }
 
     long withPeerMs(NodeRef peer) {
-        return withPeerMs(peer, ofBusyNodeMs(own.at(host.nowMs())));
-    }
-
-    /** Returns the patience with a peer that its witnesses probe too. */
-    long amongWitnessesMs(NodeRef peer) {
-        return withPeerMs(peer, stretched(ofBusyNodeMs(own.at(host.nowMs())), peer));
-    }
-
-    private long withPeerMs(NodeRef peer, long shortestMs) {
         long ownMs = own.at(host.nowMs());
         Lateness known = peers.get(peer.peer());
         long peerMs = known == null ? 0 : known.at(host.nowMs());
         // A follower has less work than its leader, so it stalls less on an equally slow machine.
         long creditedMs = listener.couldReplace(peer) ? Math.min(peerMs, FACTOR * ownMs) : peerMs;
-
+        long shortestMs = waits(listener.senders(peer.peer())).patienceMs();
         return Math.max(shortestMs, FACTOR * creditedMs) + ROUND_TRIPS * links.roundTripMicros(peer) / 1_000;
-    }
-
-    /** The probes of all witnesses add up at the peer, so a busy node sends them more slowly if there are many. */
-    private long stretched(long ms, NodeRef peer) {
-        long extraMs = ms - settings.patienceMs();
-        return extraMs == 0
-                ? ms
-                : settings.patienceMs()
-                        + extraMs * WaitFactor.of(listener.witnesses(peer).size());
-    }
-
-    /** Slightly late timers are the only warning of a busy machine's first long stall, so they weigh more. */
-    private long ofBusyNodeMs(long ownMs) {
-        long baseMs = settings.patienceMs();
-        return Math.max(baseMs + Math.min(baseMs * 9 / 20, BUSY_FACTOR * ownMs), Math.min(2 * baseMs, FACTOR * ownMs));
     }
 }

@@ -35,8 +35,10 @@ final class Peer {
     /** Whether the process that {@link #node} names has been running on this machine at every heartbeat. */
     boolean runsHere;
 
-    /** The probes that the peer has sent since it last answered anything. */
-    int probesSinceAnswer;
+    /** The probes of one suspicion that the peer has sent since it last answered anything, and their nonce. */
+    int repeatedProbes;
+
+    long probesNonce;
 
     /** Identifies the replies of the latest suspicion. The first probe uses its complement, so that it can be timed. */
     long nonce;

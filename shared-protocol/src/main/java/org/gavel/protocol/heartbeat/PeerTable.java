@@ -47,6 +47,11 @@ public final class PeerTable implements PeerHealth {
         return of(node.peer()) == Health.SUSPECTED;
     }
 
+    /** Returns true if the node has left probes unanswered for most of this node's patience. */
+    public boolean isSilent(NodeRef node) {
+        return isSuspected(node) && find(node.peer()).suspicion.isSilent();
+    }
+
     /** Returns the suspected peers with their causes. */
     public Map<NodeRef, FailureCause> suspects() {
         Map<NodeRef, FailureCause> suspects = new LinkedHashMap<>();

@@ -16,6 +16,7 @@ final class Prober {
     private final Host host;
     private final Links links;
     private final PeerTable table;
+    private long probedAllMs = Peer.NEVER;
 
     Prober(Uid self, Host host, Links links, PeerTable table) {
         this.self = self;
@@ -43,6 +44,28 @@ final class Prober {
             NodeRef helper = helpers.get(Math.floorMod(peer.nonce + peer.suspicion.probesRelayed++, helpers.size()));
             links.sendUnreliable(helper, Links.NODE_GROUP, new Message.ProbeRequest(peer.nonce, peer.node));
             trace(TraceKind.PROBE_REQUESTED, peer, helper);
+        }
+    }
+
+    void probeUnlessJustProbed(Peer peer) {
+        if (host.nowMs() - peer.lastProbeMs >= Suspicion.CRASH_ROUND_MS_MIN) {
+            probe(peer, false, 0);
+        }
+    }
+
+    /**
+     * Handles a dead peer's message. If most monitored peers are missing, the network has probably returned for them
+     * too.
+     */
+    void probeAllAfterOutage(long pauseMs) {
+        if (host.nowMs() - probedAllMs >= pauseMs) {
+            probedAllMs = host.nowMs();
+            List<Peer> missing = table.rows(
+                    row -> table.isMember(row) && row.health != Health.ALIVE && row.health != Health.CONFIRMED_DEAD);
+            if (2 * missing.stream().filter(row -> row.monitored).count()
+                    > table.monitored().size()) {
+                missing.forEach(this::probeUnlessJustProbed);
+            }
         }
     }
 

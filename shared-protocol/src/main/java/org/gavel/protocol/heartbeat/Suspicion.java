@@ -63,6 +63,8 @@ final class Suspicion {
     private long roundMs;
     private long unansweredMs;
     private boolean exhausted;
+    private boolean silent;
+    private long lastRoundEndMs;
     /** How many turns have passed since this node's patience ran out. A turn is half a patience. */
     private long turnsWaited;
 
@@ -95,14 +97,6 @@ final class Suspicion {
 
     void onCrashReported(Source reporter) {
         crashReporters.add(reporter);
-    }
-
-    /**
-     * Returns true if another member's verdict confirms this node's own crash hint. That member's round went
-     * unanswered, so this node need not finish its own. A process that is shutting down is left to fall silent.
-     */
-    boolean isCrashConfirmed() {
-        return !saidGoodbye && crashReporters.containsAll(Set.of(Source.THIS_NODE, Source.NOTICE));
     }
 
     static long overdueRoundMs(long patienceMs) {
@@ -151,19 +145,26 @@ final class Suspicion {
         return rounds == 0 && roundMs == 0;
     }
 
-    void endRound(long timerLateMs, long patienceMs) {
+    void endRound(long nowMs, long timerLateMs, long patienceMs) {
         rounds++;
+        lastRoundEndMs = nowMs;
         if (roundMs >= settings.periodMs()) {
             poll.expire();
         }
         unansweredMs += timerLateMs > PUNCTUAL_MS ? roundMs / 4 + 1 : roundMs;
         exhausted |= unansweredMs >= patienceMs;
+        silent |= 4 * unansweredMs >= 3 * patienceMs;
         turnsWaited = Math.max(turnsWaited, 2 * (unansweredMs - patienceMs) / Math.max(1, patienceMs));
     }
 
     /** Most overdue answers are merely late, so the first rounds are not reported. */
     boolean isQuiet() {
         return evidence == Evidence.OVERDUE && rounds < QUIET_ROUNDS;
+    }
+
+    /** Returns true if three quarters of this node's patience have run out. */
+    boolean isSilent() {
+        return silent;
     }
 
     /** Returns true if this node's patience has run out. */
@@ -191,24 +192,27 @@ final class Suspicion {
         return nowMs >= aloneAtMs() - settings.aloneMs() && (exhausted || evidence == Evidence.SILENCE) ? 1 : 0;
     }
 
-    /** Returns true if this node needs no witnesses for a verdict. */
-    boolean isConclusive(boolean isMonitored, long nowMs) {
-        return evidence == Evidence.CRASH
-                ? unansweredMs >= roundMs
-                : exhausted && (nowMs >= aloneAtMs() || source == Source.NOTICE && !isMonitored);
-    }
-
     private long aloneAtMs() {
         return Math.max(lastHeardMs + settings.silenceMs(), beganMs + settings.aloneMs())
                 + (sending ? settings.silenceMs() : 0);
     }
 
-    /** Returns how many of this node and the witnesses cannot reach the peer. */
-    long votes(List<NodeRef> witnesses) {
-        return (exhausted ? 1 : 0)
-                + witnesses.stream()
-                        .map(NodeRef::peer)
-                        .filter(poll.agreeing()::contains)
-                        .count();
+    /**
+     * Sums up the evidence. Time counts only up to the end of the last round, because this node may have stalled since.
+     * A process that is shutting down is left to fall silent, whatever others have noticed.
+     */
+    Findings findings(boolean hasExited, boolean isMonitored, List<NodeRef> witnesses) {
+        long agreeing = witnesses.stream()
+                .map(NodeRef::peer)
+                .filter(poll.agreeing()::contains)
+                .count();
+        return new Findings(
+                evidence,
+                hasExited,
+                !saidGoodbye && crashReporters.containsAll(Set.of(Source.THIS_NODE, Source.NOTICE)),
+                unansweredMs > 0 && unansweredMs >= roundMs,
+                isQuiet() ? 0 : agreeing + (exhausted ? 1 : 0),
+                witnesses.size() + 1,
+                exhausted && (lastRoundEndMs >= aloneAtMs() || source == Source.NOTICE && !isMonitored));
     }
 }

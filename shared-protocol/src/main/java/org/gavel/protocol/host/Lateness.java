@@ -19,6 +19,11 @@ public final class Lateness {
         }
     }
 
+    /** Halves the estimate at once, because a measurement has contradicted it. */
+    public void halve() {
+        peakMs /= 2;
+    }
+
     /** Returns the estimate in ms. It falls linearly within each half-life. */
     public long at(long nowMs) {
         long ageMs = nowMs - peakAtMs;

@@ -131,12 +131,11 @@ final class Detours {
         }
     }
 
-    /** Checks the way to a peer that has already had more time for its answer than a check would wait. */
-    void onLongUnanswered(Address peer) {
-        onUnanswered(peer);
-        Path path = paths.get(peer);
-        if (path != null) {
-            checkIfDue(peer, path, null);
+    /** Puts the search off, because relayed probes have just found that the peer has crashed. */
+    void onCrashed(Address peer) {
+        Path path = paths.computeIfAbsent(peer, address -> new Path());
+        if (path.relay == null) {
+            path.nextRoundMs = host.nowMs() + SEARCH_MS_MAX;
         }
     }
 
@@ -151,8 +150,8 @@ final class Detours {
             path.lateness.add(waitedMs, nowMs);
         }
         path.unansweredSinceMs = NEVER;
-        if (path.relay == null && path.missed > 1) {
-            path.missed = 1; // The peer is back, so a later search starts at full speed.
+        if (path.relay == null) {
+            path.missed = Math.min(1, path.missed); // The peer is back, so a later search starts at full speed.
             path.nextRoundMs = Math.min(path.nextRoundMs, nowMs + SEARCH_MS);
         }
         if (path.relay == null && path.patienceMs(nowMs) == UNANSWERED_MS && nowMs >= path.nextRoundMs) {

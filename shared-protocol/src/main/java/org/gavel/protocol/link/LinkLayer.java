@@ -129,7 +129,6 @@ public final class LinkLayer implements Links, DatagramReceiver {
             return full(link);
         }
         int datagramBytesMax = host.staysHere(link.address()) ? DatagramCodec.LOCAL_DATAGRAM_BYTES_MAX : DatagramCodec.DATAGRAM_BYTES_MAX;
-        link.send.waitFactor = listener.waitFactor(to);
         link.send.add(new Outgoing(group, message, frame, datagramBytesMax), host.nowMs());
         markDirty(link);
         return true;
@@ -288,6 +287,10 @@ public final class LinkLayer implements Links, DatagramReceiver {
             markDirty(link);
         }
         boolean overdue = false;
+        if (Math.min(link.send.resendAtMs(), link.send.announceAtMs()) <= now) {
+            link.send.pauseMs = listener.repeatPauseMs(link.peer); // This may put both off.
+            link.send.forgiveLateTimer(now);
+        }
         if (link.send.resendAtMs() <= now) {
             overdue = link.send.isOverdue(now);
             link.send.onResendTimer(now);
@@ -300,9 +303,7 @@ public final class LinkLayer implements Links, DatagramReceiver {
             link.send.reported(now);
         }
         arm(link);
-        if (overdue && link.send.waitFactor > 1) {
-            detours.onLongUnanswered(link.address()); // Its resends are too far apart to add up.
-        } else if (overdue) {
+        if (overdue) {
             detours.onUnanswered(link.address());
         }
         if (report) {
@@ -376,6 +377,11 @@ public final class LinkLayer implements Links, DatagramReceiver {
     }
 
     // ---------------------------------------------------------------- other addresses
+
+    @Override
+    public void onCrashed(NodeRef peer) {
+        detours.onCrashed(current(peer).address());
+    }
 
     @Override
     public void relays(List<NodeRef> nodes) {

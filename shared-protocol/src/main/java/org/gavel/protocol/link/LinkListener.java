@@ -23,9 +23,9 @@ public interface LinkListener {
     /** An acknowledgement is overdue by a few round trips. It is reported again with each retransmission. */
     default void onOverdue(PeerId peer) { }
 
-    /** Returns the {@link WaitFactor} for resending to this peer and for calling it overdue. It is asked for with each message. */
-    default int waitFactor(NodeRef peer) {
-        return 1;
+    /** Returns how long the link waits at least before each resend to this peer, which many others may be sending to as well. */
+    default long repeatPauseMs(PeerId peer) {
+        return 0;
     }
 
     /** Nothing was acknowledged for {@link LinkSettings#unacknowledgedMs}. */

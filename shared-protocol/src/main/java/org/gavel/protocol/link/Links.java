@@ -60,6 +60,9 @@ public interface Links {
     /** Asks for crash hints about this start of a party ({@link LinkListener#onCrashHint}). A stand-in without a network may leave it. */
     default void watch(NodeRef peer) { }
 
+    /** Notes that no member reaches this peer any more, so that no detour is sought for a while. */
+    default void onCrashed(NodeRef peer) { }
+
     /** Ends {@link #watch}. */
     default void unwatch(NodeRef peer) { }
 

@@ -4,6 +4,10 @@ package org.gavel.protocol.link;
 final class RoundTrip {
     private static final long GRANULARITY_NS = 1_000_000;
 
+    /** These first expiries double the timer only up to {@link #QUICK_MS}, because on Wi-Fi a few losses in a row are no sign of congestion. */
+    private static final int QUICK_EXPIRIES = 3;
+    private static final long QUICK_MS = 120;
+
     private final LinkSettings settings;
     private long smoothedNs;
     private long variationNs;
@@ -45,7 +49,7 @@ final class RoundTrip {
     }
 
     long timerMs() {
-        return Math.min(settings.resendMaxMs(), timerMs << backoff);
+        return Math.min(settings.resendMaxMs(), Math.max(Math.min(QUICK_MS, timerMs << backoff), timerMs << Math.max(0, backoff - QUICK_EXPIRIES)));
     }
 
     /** For who waits for an answer over a link that may have been idle: an old sample says no more than none. */

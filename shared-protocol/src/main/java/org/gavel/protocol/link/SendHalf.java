@@ -19,6 +19,7 @@ final class SendHalf {
     /** Acknowledged datagrams for each one more in flight. Quick, since a LAN's losses are rarely congestion. */
     private static final int GROWTH_DATAGRAMS = 4;
     private static final int RING = 64;
+    private static final int PAUSE_DOUBLINGS_MAX = 1;
     /** More would overflow the receiver's socket as Linux comes. Only the long datagrams within a machine get there. */
     private static final int FLIGHT_BYTES_MAX = 8 * DatagramCodec.LOCAL_DATAGRAM_BYTES_MAX;
 
@@ -26,8 +27,11 @@ final class SendHalf {
     final RoundTrip roundTrip;
     /** This direction's link number; 0 while it is closed. */
     long number;
-    /** The {@link WaitFactor} of this link. A busy peer is late only in bursts, which the measured round trips do not foresee. */
-    int waitFactor = 1;
+    /** The shortest time between two resends, from {@link LinkListener#repeatPauseMs}. It lasts until the next acknowledgement. */
+    long pauseMs;
+    /** The expiries of the resend timer since then. */
+    private int resends;
+    private boolean hasForgiven;
 
     /** Everything not fully acknowledged, in order. */
     private final ArrayDeque<Outgoing> outstanding = new ArrayDeque<>();
@@ -298,6 +302,9 @@ final class SendHalf {
             outstanding.remove();
         }
         resendBaseMs = nowMs;
+        pauseMs = 0;
+        resends = 0;
+        hasForgiven = false;
         reportAtMs = nowMs + settings.unacknowledgedMs();
         growth += settled;
         if (growth >= GROWTH_DATAGRAMS) {
@@ -342,16 +349,25 @@ final class SendHalf {
 
     /** When to call {@link #onResendTimer}, or {@link #NEVER}. */
     long resendAtMs() {
-        return inFlight == 0 ? NEVER : resendBaseMs + resendTimerMs();
+        return inFlight == 0 ? NEVER : resendBaseMs + Math.max(roundTrip.timerMs(), nextPauseMs());
     }
 
-    private long resendTimerMs() {
-        return waitFactor == 1 ? roundTrip.timerMs() : waitFactor * Math.max(roundTrip.timerMs(), settings.resendInitialMs());
+    private long nextPauseMs() {
+        return pauseMs << Math.min(PAUSE_DOUBLINGS_MAX, resends);
+    }
+
+    /** Starts the resend timer again if it has fired late, because the acknowledgement may be waiting unread. It does so once for each resend. */
+    void forgiveLateTimer(long nowMs) {
+        if (!hasForgiven && nowMs - resendAtMs() > settings.resendInitialMs()) {
+            hasForgiven = true;
+            resendBaseMs = nowMs;
+            lastSentMs = nowMs;
+        }
     }
 
     /** When to announce the highest number: only while the resend timer has backed off beyond that. */
     long announceAtMs() {
-        return inFlight == 0 ? NEVER : lastSentMs + waitFactor * settings.announceMs();
+        return inFlight == 0 ? NEVER : lastSentMs + settings.announceMs() + nextPauseMs();
     }
 
     /** When to report that nothing is acknowledged. */
@@ -359,10 +375,10 @@ final class SendHalf {
         return windowMessages == 0 ? NEVER : reportAtMs;
     }
 
-    /** Returns true if nothing was acknowledged for longer than one lost datagram explains on a fast network, or than a busy peer does in a large ring. */
+    /** Returns true if nothing was acknowledged for longer than one lost datagram explains on a fast network. */
     boolean isOverdue(long nowMs) {
         long waitingSinceMs = reportAtMs - settings.unacknowledgedMs();
-        return nowMs - waitingSinceMs >= (waitFactor == 1 ? 2 * settings.resendMinMs() : waitFactor * settings.announceMs());
+        return nowMs - waitingSinceMs >= 2 * settings.resendMinMs();
     }
 
     /** Moves the next report on. */
@@ -382,6 +398,8 @@ final class SendHalf {
             }
         }
         roundTrip.expired();
+        resends++;
+        hasForgiven = false;
         resendBaseMs = nowMs;
     }
 

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntToLongFunction;
 import java.util.function.Predicate;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Timers;
@@ -12,7 +13,6 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.link.WaitFactor;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.Envelope;
@@ -48,7 +48,6 @@ public final class FifoMulticast {
     /** The limit of the origins that are remembered, which is well above the size of a ring. */
     static final int ORIGINS_MAX = 512;
 
-    private static final long ROUND_MS = 500;
     /** A member that lags is sent this many messages in one round. */
     private static final int REPAIRS_MAX = 64;
 
@@ -61,6 +60,7 @@ public final class FifoMulticast {
     private final Host host;
     private final Links links;
     private final Predicate<NodeRef> isDead;
+    private final IntToLongFunction roundMs;
     private final MulticastDelivery delivery;
     private final MessageCodec codec = new MessageCodec();
     private final Timers<Timer> timers;
@@ -78,14 +78,22 @@ public final class FifoMulticast {
      * Creates a member that is in no view yet.
      *
      * @param isDead says whom this member presumes dead; their messages wait until they answer again
+     * @param roundMs gives the time between two repetitions, for a number of members
      */
     public FifoMulticast(
-            long group, NodeRef self, Host host, Links links, Predicate<NodeRef> isDead, MulticastDelivery delivery) {
+            long group,
+            NodeRef self,
+            Host host,
+            Links links,
+            Predicate<NodeRef> isDead,
+            IntToLongFunction roundMs,
+            MulticastDelivery delivery) {
         this.group = group;
         this.self = self;
         this.host = host;
         this.links = links;
         this.isDead = isDead;
+        this.roundMs = roundMs;
         this.delivery = delivery;
         timers = new Timers<>(host, timer -> onRound());
     }
@@ -334,9 +342,8 @@ public final class FifoMulticast {
                 .toList();
     }
 
-    /** In a large ring, everybody's reminders would otherwise overload an origin that is merely busy. */
     private long roundMs() {
-        return ROUND_MS * WaitFactor.of(others.size() + 1);
+        return roundMs.applyAsLong(others.size() + 1);
     }
 
     private void onRound() {

@@ -10,7 +10,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.gavel.protocol.heartbeat.Health;
+import org.gavel.protocol.heartbeat.HeartbeatSettings;
 import org.gavel.protocol.heartbeat.PeerHealth;
+import org.gavel.protocol.heartbeat.Waits;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
@@ -24,7 +26,8 @@ final class ElectionCluster {
     /** One member and what its listener heard. */
     static final class Member implements ElectionListener {
         Health healthOfLiving = Health.ALIVE;
-        long graceMs;
+        long latenessMs;
+        final Set<Uid> silent = new HashSet<>();
         final VirtualNetwork.Party party;
         final LcrElection election;
         final List<Long> nominated = new ArrayList<>();
@@ -34,9 +37,9 @@ final class ElectionCluster {
         private final Set<PeerId> dead = new HashSet<>();
         long promised;
 
-        Member(VirtualNetwork.Party party, ElectionSettings settings) {
+        Member(VirtualNetwork.Party party) {
             this.party = party;
-            this.election = new LcrElection(5, party.ref(), party, party, this, settings);
+            this.election = new LcrElection(5, party.ref(), party, party, this);
             party.receiver((from, address, group, message) -> election.onMessage(from, message));
         }
 
@@ -46,8 +49,13 @@ final class ElectionCluster {
         }
 
         @Override
-        public long graceMs() {
-            return graceMs;
+        public Waits waits(int size) {
+            return new Waits(HeartbeatSettings.DEFAULT, size, 0, latenessMs, latenessMs);
+        }
+
+        @Override
+        public boolean isSilent(NodeRef member) {
+            return silent.contains(member.uid());
         }
 
         void dead(Uid uid) {
@@ -85,21 +93,21 @@ final class ElectionCluster {
     final List<Member> members = new ArrayList<>();
     final List<NodeRef> ring = new ArrayList<>();
 
-    ElectionCluster(long seed, ElectionSettings settings, long... uidsInRingOrder) {
+    ElectionCluster(long seed, long... uidsInRingOrder) {
         network = new VirtualNetwork(seed);
         for (int i = 0; i < uidsInRingOrder.length; i++) {
             ring.add(VirtualNetwork.node(uidsInRingOrder[i], 1_000 + i));
         }
         Set<Uid> all = ring.stream().map(NodeRef::uid).collect(Collectors.toSet());
         for (NodeRef ref : ring) {
-            Member member = new Member(network.party(ref), settings);
+            Member member = new Member(network.party(ref));
             member.election.installRing(VIEW, ring, all);
             members.add(member);
         }
     }
 
     static ElectionCluster of(long... uidsInRingOrder) {
-        return new ElectionCluster(1, ElectionSettings.DEFAULT, uidsInRingOrder);
+        return new ElectionCluster(1, uidsInRingOrder);
     }
 
     static Set<Uid> uids(long... uids) {

@@ -48,7 +48,7 @@ class ElectionRecorderTest {
             first.election.onMessage(from, message);
         });
         cluster.start(first, 1);
-        cluster.network.runFor(5_990); // An election among a hundred members times out after 6 s.
+        cluster.network.runFor(1_990); // A nominee that does not serve is given up after 2 s.
 
         List<TraceEvent> kept = cluster.network.traces.stream()
                 .filter(event -> event.is(TraceKind.ELECTED_SENT))

@@ -95,7 +95,7 @@ class LcrElectionFaultTest {
             assertThat(ended).as(replay).isTrue();
             cluster.network.runFor(300);
             assertAtMostOneNomineePerEpoch(cluster, replay);
-            // With 10 % loss a hop fails four times in a row once in 700: then a member is skipped, and another one may be nominated.
+            // With 10 % loss a hop fails six times in a row once in 20,000: then a member is skipped, and another one may be nominated.
             if (cluster.members.stream().allMatch(member -> member.skipped.isEmpty())) {
                 cluster.nominees().values().forEach(nominees -> assertThat(nominees).as(replay).containsExactly(new Uid(n)));
             }
@@ -147,27 +147,61 @@ class LcrElectionFaultTest {
     void shouldGiveExtraTimeOnASlowMachineOnlyToASuccessorThatIsNotSuspected() {
         for (Health health : List.of(Health.ALIVE, Health.SUSPECTED)) {
             ElectionCluster cluster = ElectionCluster.of(9, 2, 3);
-            cluster.member(9).graceMs = 2_000;
+            cluster.member(9).latenessMs = 1_000;
             cluster.member(9).healthOfLiving = health;
             cluster.member(2).party.crash();
             cluster.start(cluster.member(9), 1);
-            cluster.network.runFor(210);
+            cluster.network.runFor(310);
             assertThat(cluster.member(9).skipped).hasSize(health == Health.SUSPECTED ? 1 : 0);
         }
     }
 
     @Test
-    void shouldSkipASilentSuccessorAfterThreeResends() {
+    void shouldSkipASilentSuccessorAfterFiveResends() {
         ElectionCluster cluster = ElectionCluster.of(9, 2, 3);
         cluster.member(2).party.crash();
         cluster.start(cluster.member(9), 1);
-        cluster.network.runFor(199);
+        cluster.network.runFor(299);
         assertThat(cluster.member(9).skipped).isEmpty();
         cluster.network.runFor(10);
         assertThat(cluster.member(9).skipped).containsExactly(new Uid(2));
-        assertThat(cluster.member(9).election.counters().resends()).isEqualTo(3);
+        assertThat(cluster.member(9).election.counters().resends()).isEqualTo(5);
         assertThat(cluster.nominees().get(1L)).containsExactly(new Uid(9));
         assertThat(cluster.network.traces).anyMatch(event -> event.kind().equals("skipped") && event.subject().equals(new Uid(2)));
+    }
+
+    @Test
+    void shouldNotWaitForMembersThatHaveLeftProbesUnanswered() {
+        ElectionCluster cluster = ElectionCluster.of(9, 2, 3, 4, 5, 6);
+        for (long uid : new long[] {2, 3, 5}) {
+            cluster.member(uid).party.crash();
+            cluster.members.forEach(member -> member.silent.add(new Uid(uid)));
+        }
+        cluster.start(cluster.member(9), 1);
+        cluster.network.runFor(20);
+
+        assertThat(cluster.member(9).nominated).containsExactly(1L);
+    }
+
+    @Test
+    void shouldReturnATokenToItsCandidateEvenIfThatHasLeftProbesUnanswered() {
+        ElectionCluster cluster = ElectionCluster.of(9, 2, 3);
+        cluster.member(3).silent.add(new Uid(9));
+        cluster.start(cluster.member(9), 1);
+        cluster.network.runFor(20);
+
+        assertThat(cluster.member(9).nominated).containsExactly(1L);
+    }
+
+    @Test
+    void shouldNotRestartAnElectionThatIsMakingProgress() {
+        ElectionCluster cluster = ElectionCluster.of(9, 1, 2, 3, 4, 5, 6, 7, 8);
+        LongStream.rangeClosed(1, 7).forEach(uid -> cluster.member(uid).party.crash());
+        cluster.start(cluster.member(9), 1);
+        cluster.network.runFor(2_200);
+
+        assertThat(cluster.nominees()).containsOnlyKeys(1L);
+        assertThat(cluster.member(9).noResult).isEmpty();
     }
 
     @Test
@@ -175,7 +209,7 @@ class LcrElectionFaultTest {
         ElectionCluster cluster = ElectionCluster.of(9, 2, 3);
         cluster.member(2).party.pause();
         cluster.start(cluster.member(9), 1);
-        cluster.network.runFor(300);
+        cluster.network.runFor(400);
         assertThat(cluster.member(9).election.status().successor()).isEqualTo(new Uid(3));
         cluster.member(2).party.resume();
         cluster.network.runFor(100);
@@ -366,7 +400,7 @@ class LcrElectionFaultTest {
     private static ElectionCluster shuffled(long seed, int n, Random random) {
         List<Long> uids = new ArrayList<>(LongStream.rangeClosed(1, n).boxed().toList());
         Collections.shuffle(uids, random);
-        return new ElectionCluster(seed, ElectionSettings.DEFAULT, uids.stream().mapToLong(Long::longValue).toArray());
+        return new ElectionCluster(seed, uids.stream().mapToLong(Long::longValue).toArray());
     }
 
     private static List<Long> lossy(Random random, int lossPercent) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.gavel.protocol.heartbeat.HeartbeatSettings;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
@@ -44,7 +45,7 @@ class LcrElectionTest {
         cluster.tellDead(new Uid(9));
         NodeRef restarted = VirtualNetwork.node(9, 2, 1_001);
         List<NodeRef> ring = cluster.ring.stream().map(ref -> ref.uid().equals(restarted.uid()) ? restarted : ref).toList();
-        ElectionCluster.Member again = new ElectionCluster.Member(cluster.network.party(restarted), ElectionSettings.DEFAULT);
+        ElectionCluster.Member again = new ElectionCluster.Member(cluster.network.party(restarted));
         cluster.members.set(1, again);
         cluster.members.forEach(member -> member.party.pass(() -> member.election.installRing(new ViewId(7, 1, 2), ring, uids(4, 9, 2, 7))));
         cluster.start(cluster.member(4), 1);
@@ -59,7 +60,7 @@ class LcrElectionTest {
         cluster.startAll(1);
         cluster.network.runFor(500);
         cluster.members.forEach(member -> member.party.pass(() -> member.election.concluded(1)));
-        cluster.members.set(1, new ElectionCluster.Member(cluster.network.party(cluster.ring.get(1)), ElectionSettings.DEFAULT));
+        cluster.members.set(1, new ElectionCluster.Member(cluster.network.party(cluster.ring.get(1))));
         cluster.members.forEach(member -> member.party.pass(() -> member.election.installRing(new ViewId(7, 1, 3), cluster.ring, uids(4, 9, 2, 7))));
         cluster.start(cluster.member(9), 2);
         cluster.network.runFor(500);
@@ -306,7 +307,7 @@ class LcrElectionTest {
         ElectionCluster.Member mistaken = cluster.member(1);
         mistaken.party.pass(() -> mistaken.dead(new Uid(4)));
         cluster.startAll(1);
-        cluster.network.runFor(ElectionSettings.DEFAULT.takeOverMs() - 200);
+        cluster.network.runFor(HeartbeatSettings.DEFAULT.takeOverMs() - 200);
         assertThat(cluster.member(4).nominated).as("in the epoch behind the one in which its token met the verdict").containsExactly(2L);
         assertThat(mistaken.election.status().leader()).isEqualTo(new Uid(4));
     }

@@ -39,7 +39,7 @@ final class MessageCounts {
 
         Member(SimulatedHost host, NodeRef self) {
             links = new LinkLayer(host, self, "gavel", this);
-            election = new LcrElection(Links.RING_GROUP, self, host, links, this, ElectionSettings.DEFAULT);
+            election = new LcrElection(Links.RING_GROUP, self, host, links, this);
             host.start(links);
         }
 

@@ -48,7 +48,7 @@ final class RingNode implements LinkListener, DetectorListener, ElectionListener
         ref = new NodeRef(new Uid(uid), 1, host.address(), host.name(), host.process().at(0));
         links = new LinkLayer(host, ref, "gavel", this);
         detector = new FailureDetector(ref, host, links, this, settings);
-        election = new LcrElection(Links.RING_GROUP, ref, host, links, this, ElectionSettings.DEFAULT);
+        election = new LcrElection(Links.RING_GROUP, ref, host, links, this);
         host.start(links);
     }
 

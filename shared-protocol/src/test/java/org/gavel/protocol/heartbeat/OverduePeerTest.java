@@ -2,7 +2,9 @@ package org.gavel.protocol.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.LongStream;
 import org.gavel.protocol.wire.FailureCause;
+import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,6 +18,26 @@ class OverduePeerTest {
         pair.watch(2);
 
         assertThat(timeToVerdictMs(pair)).isBetween(patienceMs, patienceMs * 5 / 4);
+    }
+
+    @Test
+    void shouldTakeAPeerForDeafOnlyIfItRepeatsTheProbesOfOneSuspicion() {
+        DetectorPair pair = new DetectorPair(2);
+        pair.watch(2);
+        pair.member(2).party.pause();
+
+        LongStream.of(1, 2, 3, 4).forEach(nonce -> receiveProbe(pair, nonce));
+        assertThat(pair.member(1).detector.table().of(pair.peer(2))).isEqualTo(Health.ALIVE);
+
+        LongStream.of(~5, 5, 5).forEach(nonce -> receiveProbe(pair, nonce));
+        assertThat(pair.member(1).detector.table().of(pair.peer(2))).isEqualTo(Health.OVERDUE);
+    }
+
+    private static void receiveProbe(DetectorPair pair, long nonce) {
+        Message probe = new Message.Probe(nonce, pair.peer(1));
+        pair.member(1).party.pass(() -> pair.member(1)
+                .detector
+                .onMessage(pair.peer(2), pair.member(2).ref().address(), probe));
     }
 
     @Test

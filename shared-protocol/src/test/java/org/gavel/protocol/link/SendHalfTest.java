@@ -97,7 +97,12 @@ class SendHalfTest {
         now = send.resendAtMs();
         send.onResendTimer(now);
         assertThat(flush()).isEqualTo(Party.range(1, 4));
-        assertThat(send.resendAtMs()).isEqualTo(now + 200);
+        for (long timerMs : new long[] {120, 120, 120, 200, 400}) {
+            assertThat(send.resendAtMs()).isEqualTo(now + timerMs);
+            now = send.resendAtMs();
+            send.onResendTimer(now);
+            flush();
+        }
     }
 
     @Test

@@ -200,7 +200,7 @@ class ChangingViewsTest {
         }
 
         private FifoMulticast begin() {
-            return new FifoMulticast(Links.RING_GROUP, ref, host, links, node -> false, new MulticastDelivery() {
+            return new FifoMulticast(Links.RING_GROUP, ref, host, links, node -> false, size -> 500, new MulticastDelivery() {
                 @Override
                 public void onDelivered(PeerId origin, Message message) {
                     throw new AssertionError("the other one is called");

@@ -51,7 +51,7 @@ final class Member implements LinkListener, DatagramReceiver {
     }
 
     private FifoMulticast newMulticast() {
-        return new FifoMulticast(Links.RING_GROUP, ref, host, links, node -> dead.contains(node.peer()),
+        return new FifoMulticast(Links.RING_GROUP, ref, host, links, node -> dead.contains(node.peer()), size -> 500,
                 (origin, message) -> got.computeIfAbsent(origin, key -> new ArrayList<>()).add(((Message.DeliveredUpTo) message).index()));
     }
 

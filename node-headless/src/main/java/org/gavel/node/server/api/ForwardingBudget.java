@@ -20,18 +20,20 @@ final class ForwardingBudget {
     /**
      * Returns true if this lookup may be forwarded now, and counts it. A manager that is several times slower than
      * usual gets that many times fewer.
+     *
+     * @param repeatPauseMs the limit for one datagram to the manager; a lookup and its reply are three
      */
-    boolean take(long requestId, int members, long slowdown, long nowMs) {
+    boolean take(long requestId, int members, long slowdown, long repeatPauseMs, long nowMs) {
         if (nowMs < nextMs) {
             return slowdown == 1 && takeFromReserve(requestId, members, nowMs);
         }
-        nextMs = nowMs + slowdown * INTERVAL_MS;
+        nextMs = nowMs + slowdown * INTERVAL_MS + 3 * repeatPauseMs;
         forwarded.add(requestId);
         return true;
     }
 
     /** Returns true if this lookup is a new search for which the reserve has room, and counts it. */
-    boolean takeFromReserve(long requestId, int members, long nowMs) {
+    private boolean takeFromReserve(long requestId, int members, long nowMs) {
         if (forwarded.contains(requestId) || reserveFullAtMs >= nowMs + RESERVE / members * INTERVAL_MS) {
             return false;
         }

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.MachineId;
@@ -22,7 +23,8 @@ import org.gavel.protocol.wire.Worded;
 
 /**
  * Tells clients where the manager and an auction's auctioneer are (protocol.md section 3). The auctioneer and the node
- * that answers for the ring reply to a lookup; other nodes at most forward it.
+ * that answers for the ring reply to a lookup; other nodes forward it, and show that they are running if their manager
+ * does not.
  */
 public final class LookupHandler {
     /** A reply lists this many members. With the three nodes that it always names, it fills two datagrams. */
@@ -32,6 +34,9 @@ public final class LookupHandler {
 
     /** No client repeats a lookup this soon, so the copies have piled up during a stall, and one reply serves all. */
     private static final long BACKLOG_MS = 20;
+
+    /** A member without a working manager answers every so many copies of a lookup itself. */
+    private static final int COPIES_PER_OWN_ANSWER = 4;
 
     /** The state of an auction, as a lookup reply reports it. */
     private enum State implements Worded {
@@ -60,7 +65,9 @@ public final class LookupHandler {
     private final RingHealth health;
     private final ReplicaReports replicas;
     /** The clients whose lookups this node did not answer, by request ID. */
-    private final Map<Long, NodeRef> unanswered = BoundedCollections.map(MAX_UNANSWERED);
+    private final Map<Long, Unanswered> unanswered = BoundedCollections.map(MAX_UNANSWERED);
+
+    private record Unanswered(NodeRef client, long sinceMs, int copies) {}
 
     private record Search(PeerId sender, long requestId) {}
 
@@ -143,7 +150,8 @@ public final class LookupHandler {
     private void reply(NodeRef sender, Message.Lookup lookup, Location auction) {
         Search search = new Search(sender.peer(), lookup.requestId());
         long nowMs = context.host().nowMs();
-        if (answeredMs.getOrDefault(search, Long.MIN_VALUE) > nowMs - BACKLOG_MS) {
+        if (answeredMs.getOrDefault(search, Long.MIN_VALUE)
+                > nowMs - BACKLOG_MS - context.detector().waits(1).queueMs()) {
             return;
         }
         answeredMs.put(search, nowMs);
@@ -243,29 +251,53 @@ public final class LookupHandler {
      */
     private void forward(NodeRef client, Message.Lookup lookup) {
         NodeRef manager = current.leader();
-        boolean repeated = unanswered.put(lookup.requestId(), client) != null;
+        Unanswered search = noteUnanswered(client, lookup);
         long nowMs = context.host().nowMs();
-        if (!repeated || manager == null || context.isSelf(manager)) {
+        if (search.copies() % COPIES_PER_OWN_ANSWER == 0 && current.view() != null) {
+            answerWithoutManager(client, lookup, manager);
+        }
+        if (search.copies() == 1 || manager == null || context.isSelf(manager)) {
             return;
         }
-        // All members hear the lookup. Their probes and forwards would overload a manager that is still taking over.
-        int members = current.view().size();
-        boolean isSettlingIn = current.ring().election().isLeaderSettlingIn(members);
-        if (!isSettlingIn) {
+        // All members hear the lookup, and would all probe the manager. A search for a slow auctioneer is repeated
+        // although the manager answers, and a manager that is still taking over has enough to do.
+        boolean needsManager = lookup.auctionId() == null
+                || nowMs - search.sinceMs() > context.detector().patienceMs(manager);
+        if (needsManager && !current.ring().election().isSettlingIn(manager.uid())) {
             context.detector().hint(manager.peer(), FailureCause.CLIENT_WAITING);
         }
-        long slowdown = isSettlingIn
-                ? members
-                : context.detector().patienceMs(manager)
-                        / context.settings().timeouts().patienceMs();
+        int members = current.view().size();
+        long slowdown = context.detector().patienceMs(manager)
+                / context.settings().timeouts().patienceMs();
+        long pauseMs = context.detector().repeatPauseMs(manager.peer());
         if (!context.health().isSuspected(manager)
-                && (budget.take(lookup.requestId(), members, slowdown, nowMs)
-                        || isSettlingIn && budget.takeFromReserve(lookup.requestId(), members, nowMs))) {
+                && budget.take(lookup.requestId(), members, slowdown, pauseMs, nowMs)) {
             context.links()
                     .sendUnreliable(
                             manager,
                             Links.NODE_GROUP,
                             new Message.Lookup(lookup.requestId(), lookup.auctionId(), client));
+        }
+    }
+
+    private Unanswered noteUnanswered(NodeRef client, Message.Lookup lookup) {
+        return unanswered.merge(
+                lookup.requestId(),
+                new Unanswered(client, context.host().nowMs(), 1),
+                (earlier, latest) -> new Unanswered(client, earlier.sinceMs(), earlier.copies() + 1));
+    }
+
+    /** A client that hears nobody would conclude that no cluster is running, although an election may be. */
+    private void answerWithoutManager(NodeRef client, Message.Lookup lookup, NodeRef manager) {
+        if (manager == null
+                || context.health().isSuspected(manager)
+                || current.ring().election().isSettlingIn(manager.uid())) {
+            ReplyCode code = manager == null ? ReplyCode.NO_MANAGER : ReplyCode.NOT_MANAGER;
+            context.links()
+                    .sendUnreliable(
+                            client,
+                            Links.NODE_GROUP,
+                            code.reply(lookup.requestId(), "this node is waiting for a manager"));
         }
     }
 
@@ -289,7 +321,7 @@ public final class LookupHandler {
         long nowMs = context.host().nowMs();
         if (nowMs >= nextAuctioneerForwardMs) {
             nextAuctioneerForwardMs = nowMs + ForwardingBudget.INTERVAL_MS;
-            unanswered.put(lookup.requestId(), client);
+            unanswered.putIfAbsent(lookup.requestId(), new Unanswered(client, nowMs, 1));
             context.links()
                     .sendUnreliable(
                             auctioneer,
@@ -300,9 +332,9 @@ public final class LookupHandler {
 
     /** Relays the reply to a forwarded lookup. */
     public void onLookupReply(Message.LookupReply reply) {
-        NodeRef client = unanswered.get(reply.requestId());
-        if (client != null) {
-            context.links().sendUnreliable(client, Links.NODE_GROUP, reply);
+        Unanswered search = unanswered.get(reply.requestId());
+        if (search != null) {
+            context.links().sendUnreliable(search.client(), Links.NODE_GROUP, reply);
         }
     }
 

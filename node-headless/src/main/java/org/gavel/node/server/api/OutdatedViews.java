@@ -6,6 +6,7 @@ import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -51,7 +52,7 @@ public final class OutdatedViews {
                 && view.contains(hello.node().peer())
                 && !context.isSelf(hello.node())) {
             // A deaf voter may not know this node, or its present port, so that only its Hello arrives.
-            context.detector().check(hello.node());
+            context.detector().check(hello.node(), FailureCause.DEAF);
         }
         if (isBehind && !hello.node().uid().equals(context.self().uid())) {
             markOutdated(hello.node());

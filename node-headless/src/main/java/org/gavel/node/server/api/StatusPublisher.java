@@ -14,7 +14,6 @@ import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.link.WaitFactor;
 import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.Watchers;
@@ -191,8 +190,8 @@ public final class StatusPublisher {
         AuctionGroup auction = auctions.current();
         NodeRef manager = current.ring().leader();
         // Accounting for a large ring would take as much processor time as the election that is probably running.
-        boolean mayBeElecting =
-                WaitFactor.of(view.size()) > 1 && current.ring().election().hasRecentLeader();
+        boolean mayBeElecting = current.ring().election().hasRecentLeader()
+                && 2 * health.missing(view).size() < view.size();
         boolean waiting =
                 current.ring().isPaused() || manager == null && !mayBeElecting && health.nodesToSwitchOn() != null;
         List<String> missing = waiting ? NodeNames.distinct(health.missing(view), view.nodes()) : List.of();

@@ -17,6 +17,8 @@ public enum ReplyCode {
     NO_SUCH_ITEM(RefusalCode.NO_SUCH_ITEM.word()),
     /** This node cannot answer as the manager at the moment, so the client should ask again. */
     NOT_MANAGER("not-inm"),
+    /** A member tells a searching client that it knows no manager, so that the client waits for the election. */
+    NO_MANAGER("no-manager"),
     /** The ring has no quorum and answers only queries. */
     READ_ONLY("read-only"),
     /** The ring is still waiting for its founding members. */

@@ -8,8 +8,9 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.protocol.discovery.Discovery;
 import org.gavel.protocol.election.ElectionListener;
 import org.gavel.protocol.election.ElectionResult;
-import org.gavel.protocol.election.ElectionSettings;
 import org.gavel.protocol.election.LcrElection;
+import org.gavel.protocol.heartbeat.HeartbeatSettings;
+import org.gavel.protocol.heartbeat.Waits;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
@@ -34,13 +35,7 @@ final class Bootstrap {
         this.discovery = discovery;
         this.context = context;
         this.onNominated = onNominated;
-        election = new LcrElection(
-                Links.NODE_GROUP,
-                context.self(),
-                context.host(),
-                context.links(),
-                new Result(),
-                ElectionSettings.DEFAULT);
+        election = new LcrElection(Links.NODE_GROUP, context.self(), context.host(), context.links(), new Result());
     }
 
     void start() {
@@ -66,6 +61,12 @@ final class Bootstrap {
     }
 
     private final class Result implements ElectionListener {
+        /** Searching nodes may have different heartbeats, so they all use the default. */
+        @Override
+        public Waits waits(int members) {
+            return context.detector().waits(members).with(HeartbeatSettings.DEFAULT);
+        }
+
         @Override
         public void onNominated(long epoch) {
             onNominated.accept(election.result());

@@ -1,23 +1,26 @@
 package org.gavel.node.server.membership;
 
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.gavel.node.server.context.NodeContext;
+import org.gavel.node.server.replication.GroupStatus;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.election.ElectionListener;
 import org.gavel.protocol.election.ElectionResult;
-import org.gavel.protocol.election.ElectionSettings;
 import org.gavel.protocol.election.ElectionStatus;
 import org.gavel.protocol.election.LcrElection;
 import org.gavel.protocol.heartbeat.PeerHealth;
+import org.gavel.protocol.heartbeat.Waits;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.link.WaitFactor;
 import org.gavel.protocol.wire.ElectionCause;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
@@ -32,6 +35,9 @@ public abstract class LeaderElection {
     /** After this many failed elections in a row, nodes that should rather not lead are candidates too. */
     private static final int FAILURES_MAX = 2;
 
+    /** Each suspected successor makes a member probe this many more. */
+    private static final int PROBED_BEHIND_SUSPECT = 4;
+
     private final NodeContext context;
     private final ReplicatedGroup group;
     private final String office;
@@ -40,9 +46,15 @@ public abstract class LeaderElection {
     private final LcrElection lcr;
     private final PreVote preVote;
     private final SuccessionWriter succession;
+    /** The successors that have been probed since the group last had a leader. */
+    private final Set<PeerId> probed = new HashSet<>();
+
     private Uid leader = Uid.NOBODY;
     private long lastLedMs;
-    private long ledSinceMs;
+    /** The latest nominee or leader, and when this node last learned that it is taking over. */
+    private Uid elected = Uid.NOBODY;
+
+    private long electedAtMs;
     private LastLeader last;
     private boolean wasLeaderQuiet;
     private boolean isLeaderPaused;
@@ -66,13 +78,7 @@ public abstract class LeaderElection {
         last = new LastLeader(context, Uid.NOBODY, 0);
         succession = new SuccessionWriter(context);
         office = number == Links.RING_GROUP ? "manager" : "auctioneer";
-        lcr = new LcrElection(
-                number,
-                context.self(),
-                context.host(),
-                links,
-                new Nominations(),
-                ElectionSettings.of(context.settings().timeouts()));
+        lcr = new LcrElection(number, context.self(), context.host(), links, new Nominations());
         preVote = new PreVote(context, group, this, (to, message) -> links.sendUnreliable(to, number, message));
     }
 
@@ -102,9 +108,9 @@ public abstract class LeaderElection {
         return lcr.status();
     }
 
-    /** Returns true if an election is running, and none has timed out since the last leader served. */
+    /** Returns true if an election is running or is about to, and none has timed out since the last leader served. */
     public final boolean isInFirstAttempt() {
-        return lcr.isRunning() && lcr.failures() == 0;
+        return lcr.failures() == 0 && (lcr.isRunning() || preVote.expectsToken());
     }
 
     /** Returns the leader as far as this node knows, or null. */
@@ -128,10 +134,22 @@ public abstract class LeaderElection {
                 <= context.settings().timeouts().silenceMs();
     }
 
-    /** Returns true if the leader of this many members is so new that it may still be busy with the failover. */
-    public final boolean isLeaderSettlingIn(int members) {
-        return context.host().nowMs() - ledSinceMs
-                < (WaitFactor.of(members) - 1) * context.settings().timeouts().takeOverMs();
+    /**
+     * Returns true if this member has just been elected, and its first view has not arrived. Its answers then wait
+     * behind everybody's promises and acknowledgements, so their delay is no evidence against it.
+     */
+    public final boolean isSettlingIn(Uid member) {
+        return wasElectedLast(member)
+                && status().view().epoch() < group.promisedEpoch()
+                && context.host().nowMs() - electedAtMs < waits().takeOverMs();
+    }
+
+    final boolean wasElectedLast(Uid member) {
+        return member.equals(elected);
+    }
+
+    final Waits waits() {
+        return context.detector().waits(lcr.successors().size() + 1);
     }
 
     /** Returns true if the leader's last heartbeat has said that it reaches no quorum. */
@@ -155,7 +173,7 @@ public abstract class LeaderElection {
         }
     }
 
-    /** Returns the members in the order in which they may start an election. */
+    /** Returns the members in the order in which they may start an election. The likely winner needs only one lap. */
     final List<NodeRef> livingCandidatesFirst() {
         Ballot ballot = ballot(lcr.failures() >= FAILURES_MAX);
         return ballot == null
@@ -164,7 +182,8 @@ public abstract class LeaderElection {
                         .filter(member -> !health.isDead(member))
                         .sorted(Comparator.<NodeRef, Boolean>comparing(
                                         ballot.isCandidate().negate()::test)
-                                .thenComparing(last::sharedMachineWith))
+                                .thenComparing(last::sharedMachineWith)
+                                .thenComparing(NodeRef::uid, Comparator.reverseOrder()))
                         .toList();
     }
 
@@ -191,10 +210,30 @@ public abstract class LeaderElection {
             preVote.onLeaderLost();
             onLeaderLost.run();
         }
+        probeSuccessors();
         if (preVote.isWaiting()) {
             preVote.passIfGranted();
         } else if (!lcr.isRunning() && status().candidate()) {
             preVote.request(() -> begin(reason));
+        }
+    }
+
+    /**
+     * Finds out who will take this node's token, while there is no leader. All members do so at the same time, so the
+     * token need not wait for one silent member after another.
+     */
+    final void probeSuccessors() {
+        if (!leader.isNobody() || last.uid().isNobody()) {
+            return;
+        }
+        int left = 1;
+        for (NodeRef successor : lcr.successors()) {
+            if (left > 0 && !health.isDead(successor)) {
+                left += context.health().isSuspected(successor) ? PROBED_BEHIND_SUSPECT - 1 : -1;
+                if (probed.add(successor.peer())) {
+                    context.detector().check(successor, FailureCause.UNACKNOWLEDGED);
+                }
+            }
         }
     }
 
@@ -230,10 +269,25 @@ public abstract class LeaderElection {
         isLeaderPaused = false;
         last = new LastLeader(context, uid, epoch);
         lastLedMs = context.host().nowMs();
-        ledSinceMs = lastLedMs;
+        elected = uid;
+        electedAtMs = lastLedMs;
+        probed.clear();
         preVote.cancel();
         lcr.concluded(epoch);
         awaitLeader();
+    }
+
+    /**
+     * Handles a nominee's request for a promise. If this node has given it, another election would only depose it. Only
+     * a ring is so large that the request can be far ahead of the announcement.
+     */
+    final void onPrepare(NodeRef nominee, long epoch) {
+        if (leader.isNobody() && epoch == group.promisedEpoch()) {
+            preVote.cancel();
+            elected = nominee.uid();
+            electedAtMs = context.host().nowMs();
+            lcr.onTakingOver(epoch);
+        }
     }
 
     /** Notes the election in which this node was chosen to create the group. */
@@ -241,8 +295,11 @@ public abstract class LeaderElection {
         succession.onNominated(result);
     }
 
-    /** Adds the election to the record of the failover that this node has just won. */
+    /** Handles a failover that this node has just won, and adds the election to its record. */
     public final Succession complete(Succession draft) {
+        if (lcr.isRunning()) {
+            lcr.onTakingOver(draft.epoch());
+        }
         last.noteLastMessage(leader());
         return succession.complete(draft, last);
     }
@@ -268,6 +325,7 @@ public abstract class LeaderElection {
      */
     public final void onAbsent(NodeRef member, String what) {
         lcr.dead(member.uid());
+        preVote.onAbsent(member);
         if (isLedBy(member)) {
             elect(member + " " + what);
         } else if (leader.isNobody()) {
@@ -395,8 +453,13 @@ public abstract class LeaderElection {
         }
 
         @Override
-        public long graceMs() {
-            return context.detector().graceMs();
+        public Waits waits(int members) {
+            return context.detector().waits(members);
+        }
+
+        @Override
+        public boolean isSilent(NodeRef member) {
+            return context.health().isSilent(member);
         }
 
         @Override
@@ -406,6 +469,8 @@ public abstract class LeaderElection {
                 succession.onLeader(last, last.cause(lastLedMs));
                 last = new LastLeader(context, leader, group.epoch()); // It has kept its office.
 
+            } else if (group.role() == GroupStatus.Role.CANDIDATE) {
+                return; // This node's own failover is still making progress, or its own timeout would have ended it.
             } else if (lcr.isRunning() || !preVote.isWaiting()) {
                 preVote.request(() -> {
                     installRing();
@@ -414,12 +479,10 @@ public abstract class LeaderElection {
             }
         }
 
-        /** A large ring's nominee gets its own announcement back behind everybody's promises. */
+        /** A new leader gets its own announcement back behind everybody's promises. */
         @Override
         public void onSkipped(NodeRef successor) {
-            boolean isBusy = successor.uid().equals(status().leader())
-                    && WaitFactor.of(preVote.voters().size() + 1) > 1;
-            if (!isBusy) {
+            if (!isLedBy(successor) || !isSettlingIn(successor.uid())) {
                 context.detector().hint(successor.peer(), FailureCause.TOKEN_UNACKNOWLEDGED);
             }
         }

@@ -424,6 +424,11 @@ public final class Membership {
 
     private final class Finds implements DiscoveryListener {
         @Override
+        public long memberPauseMs() {
+            return context.detector().waits(listener.members().size()).helloMs();
+        }
+
+        @Override
         public void onRingFound(NodeRef member, ViewId view, NodeRef itsManager) {
             Membership.this.onRingFound(member, view, itsManager);
         }

@@ -16,8 +16,8 @@ public abstract class NodeGroupListener implements GroupListener {
     protected abstract long ownLogId();
 
     @Override
-    public long graceMs() {
-        return node.detector().graceMs();
+    public long graceMs(int voters) {
+        return node.detector().waits(voters).promiseGraceMs();
     }
 
     @Override

@@ -12,11 +12,11 @@ import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.election.ElectionStatus;
 import org.gavel.protocol.heartbeat.Poll;
 import org.gavel.protocol.heartbeat.Turns;
+import org.gavel.protocol.heartbeat.Waits;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
-import org.gavel.protocol.link.WaitFactor;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.FailureCause;
@@ -28,16 +28,17 @@ import org.gavel.protocol.wire.Message;
  */
 final class PreVote {
     private enum Timer {
-        ROUND
+        /** This node's turn has come. */
+        TURN,
+        ROUND,
+        /** The last leader has not returned with the other voters. */
+        LEADER
     }
 
-    /** The pause between two rounds starts at this fraction of a heartbeat, and doubles up to a whole one. */
-    private static final int FIRST_ROUNDS_PER_HEARTBEAT = 16;
+    private record Refusal(Message.PreVote question, long atMs) {}
 
-    /**
-     * This many candidates ask at once, and fewer in a large ring. Their token reaches the others before their turns.
-     */
-    private static final int IN_FIRST_TURN = 8;
+    /** The candidates of the first turn ask this many questions in all, which lets all of nine members ask at once. */
+    private static final int QUESTIONS_IN_FIRST_TURN = 64;
 
     private final NodeContext context;
     private final ReplicatedGroup group;
@@ -47,7 +48,7 @@ final class PreVote {
     private final Set<PeerId> answered = new HashSet<>();
 
     /** The questions that this node has refused because it had a leader. */
-    private final Map<NodeRef, Message.PreVote> refused = BoundedCollections.map(RingView.MEMBERS_MAX);
+    private final Map<NodeRef, Refusal> refused = BoundedCollections.map(RingView.MEMBERS_MAX);
 
     /** Null unless an election is waiting. */
     private Poll poll;
@@ -55,14 +56,24 @@ final class PreVote {
     private Runnable waiting;
     private long nonce;
     private long pauseMs;
-    private boolean reportedPause;
+
+    /** How many voters had agreed when the last round began. */
+    private int agreed;
+
+    /** Whether too few voters have answered for a quorum, which has been reported. */
+    private boolean wasCutOff;
+
+    /** The first candidate that this node has let start, or null, and until when its token may still arrive. */
+    private NodeRef starter;
+
+    private long tokenDueMs;
 
     PreVote(NodeContext context, ReplicatedGroup group, LeaderElection election, BiConsumer<NodeRef, Message> send) {
         this.context = context;
         this.group = group;
         this.election = election;
         this.send = send;
-        timers = new Timers<>(context.host(), timer -> beginRound());
+        timers = new Timers<>(context.host(), this::onTimer);
     }
 
     /** Runs the action once a quorum agrees. It takes the place of one that is waiting. */
@@ -71,8 +82,9 @@ final class PreVote {
         if (poll == null) {
             poll = new Poll(this::ask);
             nonce = context.randomId();
-            reportedPause = false;
+            wasCutOff = false;
             pauseMs = 0;
+            agreed = 0;
             answered.clear();
             awaitTurn();
         } else {
@@ -81,18 +93,39 @@ final class PreVote {
     }
 
     private void awaitTurn() {
-        int inFirstTurn = Math.max(1, IN_FIRST_TURN / waitFactor());
+        int inFirstTurn = Math.max(1, QUESTIONS_IN_FIRST_TURN / Math.max(1, voters().size()));
         int turns = Turns.before(context.self(), election.livingCandidatesFirst(), inFirstTurn);
         if (turns == 0) {
             beginRound();
         } else if (!passIfGranted()) {
-            long turnMs = waitFactor() * context.settings().heartbeatMs() / FIRST_ROUNDS_PER_HEARTBEAT;
-            timers.set(Timer.ROUND, turns * (turnMs + context.detector().graceMs()));
+            timers.set(Timer.TURN, turns * election.waits().preVoteMs());
         }
     }
 
-    private int waitFactor() {
-        return WaitFactor.of(voters().size() + 1);
+    private void onTimer(Timer timer) {
+        if (timer == Timer.LEADER) {
+            wasCutOff = false;
+            passIfGranted();
+        } else if (timer == Timer.TURN && expectsToken()) {
+            timers.set(Timer.TURN, tokenDueMs - context.host().nowMs());
+        } else {
+            beginRound();
+        }
+    }
+
+    /** Returns true if another candidate is probably starting an election, so that this node need not. */
+    boolean expectsToken() {
+        return starter != null && context.host().nowMs() < tokenDueMs;
+    }
+
+    void onAbsent(NodeRef member) {
+        if (starter != null && starter.sameStart(member)) {
+            starter = null;
+            if (timers.isRunning(Timer.TURN)) {
+                timers.cancel(Timer.TURN);
+                awaitTurn();
+            }
+        }
     }
 
     boolean isWaiting() {
@@ -101,6 +134,7 @@ final class PreVote {
 
     void cancel() {
         poll = null;
+        starter = null;
         timers.cancelAll();
     }
 
@@ -121,13 +155,16 @@ final class PreVote {
             poll.expire();
         }
         poll.beginRound(voters());
-        pauseMs = Math.min(heartbeatMs, Math.max(2 * pauseMs, 1 + heartbeatMs / FIRST_ROUNDS_PER_HEARTBEAT));
-        timers.set(
-                Timer.ROUND,
-                Math.min(heartbeatMs, waitFactor() * pauseMs)
-                        + context.detector().graceMs());
-        if (pauseMs > heartbeatMs / 4 && !reportedPause && !election.isLeading() && !group.isQuorumWith(answered)) {
-            reportedPause = true;
+        // The pause doubles only after a round that has brought nothing.
+        boolean isProgress = poll.agreeing().size() > agreed;
+        agreed = poll.agreeing().size();
+        Waits waits = election.waits();
+        long shortestMs = waits.preVoteMs() - waits.graceMs();
+        pauseMs = Math.min(heartbeatMs, Math.max(isProgress ? pauseMs : 2 * pauseMs, shortestMs));
+        timers.set(Timer.ROUND, pauseMs + waits.graceMs());
+        boolean isStuck = !isProgress && pauseMs >= Math.min(heartbeatMs, 4 * shortestMs);
+        if (isStuck && !wasCutOff && !election.isLeading() && !group.isQuorumWith(answered)) {
+            wasCutOff = true;
             group.declineTakeOver("no majority of the voters answers, so no election is started");
         }
     }
@@ -148,9 +185,22 @@ final class PreVote {
         if (!isWaiting() || !group.isQuorumWith(poll.agreeing())) {
             return false;
         }
+        if (wasCutOff && mayLeaderReturn()) {
+            // The voters have only just returned, so the leader gets one round to return too.
+            if (!timers.isRunning(Timer.LEADER)) {
+                ask(election.member(group.leader()));
+                timers.set(Timer.LEADER, election.waits().preVoteMs());
+            }
+            return false;
+        }
         cancel();
         waiting.run();
         return true;
+    }
+
+    private boolean mayLeaderReturn() {
+        NodeRef leader = election.member(group.leader());
+        return leader != null && !context.isSelf(leader) && !context.health().hasCrashed(leader);
     }
 
     /**
@@ -167,8 +217,11 @@ final class PreVote {
         if (leads) {
             group.peerUp(asker);
         } else if (follows) {
-            Message.PreVote earlier = refused.put(asker, question);
-            givesUpLeader = election.isLeaderPaused() && earlier != null && earlier.nonce() == question.nonce();
+            Refusal earlier =
+                    refused.put(asker, new Refusal(question, context.host().nowMs()));
+            givesUpLeader = election.isLeaderPaused()
+                    && earlier != null
+                    && earlier.question().nonce() == question.nonce();
             context.detector().hint(leader.peer(), FailureCause.ELECTION_REQUESTED);
         }
         ElectionStatus own = election.status();
@@ -179,15 +232,20 @@ final class PreVote {
         if (isAhead) {
             ask(asker);
         }
+        if (isGranted && starter == null) {
+            starter = asker;
+            tokenDueMs = context.host().nowMs() + election.waits().lapMs();
+        }
     }
 
     /** Answers the nodes that noticed the leader's failure first, so that they need not wait for their next round. */
     void onLeaderLost() {
-        Map<NodeRef, Message.PreVote> questions = new LinkedHashMap<>(refused);
+        Map<NodeRef, Refusal> refusals = new LinkedHashMap<>(refused);
         refused.clear();
-        questions.forEach((asker, question) -> {
-            if (question.epoch() >= group.epoch()) {
-                onQuestion(asker, question);
+        long oldestMs = context.host().nowMs() - context.settings().heartbeatMs();
+        refusals.forEach((asker, refusal) -> {
+            if (refusal.question().epoch() >= group.epoch() && refusal.atMs() >= oldestMs) {
+                onQuestion(asker, refusal.question());
             }
         });
     }

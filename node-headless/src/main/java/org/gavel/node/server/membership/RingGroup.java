@@ -18,7 +18,6 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.link.WaitFactor;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
@@ -301,6 +300,10 @@ public final class RingGroup<S extends RingMachine> {
             case TOKEN, ELECTED, TOKEN_ACK, ELECTION_STALE, PRE_VOTE, PRE_VOTE_REPLY ->
                 election.onMessage(sender, message);
             case HEARTBEAT -> onHeartbeat(sender, (Message.Heartbeat) message);
+            case PREPARE -> {
+                group.onMessage(from, sender, message);
+                election.onPrepare(sender, ((Message.Prepare) message).epoch());
+            }
             default -> group.onMessage(from, sender, message);
         }
     }
@@ -346,14 +349,6 @@ public final class RingGroup<S extends RingMachine> {
     private final class Applied extends NodeGroupListener {
         Applied() {
             super(context);
-        }
-
-        /** A nominee needs longer to read the promises of a large ring. */
-        @Override
-        public long graceMs() {
-            int factor = view() == null ? 1 : WaitFactor.of(view().size());
-            return factor * super.graceMs()
-                    + (factor - 1) * context.settings().timeouts().noResultMs();
         }
 
         @Override

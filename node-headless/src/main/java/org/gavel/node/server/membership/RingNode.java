@@ -140,8 +140,8 @@ public final class RingNode<S extends RingMachine> {
         }
 
         @Override
-        public int waitFactor(NodeRef peer) {
-            return participant.watch().waitFactor(peer);
+        public long repeatPauseMs(PeerId peer) {
+            return detector.repeatPauseMs(peer);
         }
 
         @Override
@@ -238,7 +238,18 @@ public final class RingNode<S extends RingMachine> {
         }
 
         @Override
+        public boolean isManager(NodeRef peer) {
+            return participant.ring() != null && participant.ring().election().wasElectedLast(peer.uid());
+        }
+
+        @Override
+        public int senders(PeerId peer) {
+            return participant.watch().senders(peer);
+        }
+
+        @Override
         public void onSuspicionChanged(NodeRef node) {
+            participant.onSuspicionChanged();
             participant.application().onStatusChanged();
         }
 

@@ -192,6 +192,12 @@ public final class RingParticipant<S extends RingMachine> {
         }
     }
 
+    void onSuspicionChanged() {
+        if (session != null) {
+            session.ring().election().probeSuccessors();
+        }
+    }
+
     void onAlive(NodeRef node) {
         if (session != null) {
             session.failureNotices().revoke(node.peer());

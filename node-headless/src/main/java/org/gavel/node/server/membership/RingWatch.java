@@ -10,7 +10,6 @@ import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.link.WaitFactor;
 import org.gavel.protocol.wire.Message;
 
 /** Decides to whom a member of the ring sends heartbeats, whom it monitors, and who its witnesses are. */
@@ -55,7 +54,7 @@ final class RingWatch {
             return;
         }
         if (isMember() && (manager == null || context.policy().monitorsAllMembers())) {
-            heartbeatPeers().stream()
+            heartbeatPeers(NEIGHBOURS).stream()
                     .filter(node -> !context.isSelf(node) && !context.health().isDead(node))
                     .forEach(this::sendHeartbeat);
         } else if (manager != null
@@ -81,7 +80,7 @@ final class RingWatch {
     }
 
     /** Returns the members that this one exchanges heartbeats with in an event, or while there is no manager. */
-    private List<NodeRef> heartbeatPeers() {
+    private List<NodeRef> heartbeatPeers(int neighbours) {
         List<NodeRef> ring = ringNodes();
         if (context.policy().monitorsAllMembers() || beatsWithoutManager == BEATS_OF_AN_ELECTION) {
             return ring;
@@ -89,7 +88,7 @@ final class RingWatch {
         int own = (int) ring.stream().takeWhile(node -> !context.isSelf(node)).count();
         Set<NodeRef> near = new HashSet<>();
         for (int direction : List.of(1, -1)) {
-            for (int distance = 1, living = 0; distance < ring.size() && living < NEIGHBOURS; distance++) {
+            for (int distance = 1, living = 0; distance < ring.size() && living < neighbours; distance++) {
                 NodeRef next = ring.get(Math.floorMod(own + direction * distance, ring.size()));
                 near.add(next);
                 living += context.health().isDead(next) ? 0 : 1;
@@ -114,30 +113,19 @@ final class RingWatch {
                                 List.of()));
     }
 
-    /**
-     * Returns how much longer this node's link waits for a peer. The manager and the members of another group never do.
-     */
-    int waitFactor(NodeRef peer) {
-        int factor = participant.view() == null
-                ? 1
-                : WaitFactor.of(participant.view().size());
-        boolean isUrgent = factor == 1
+    /** All members answer a manager or a nominee at once. The manager and the members of another group never wait. */
+    int senders(PeerId peer) {
+        boolean isUrgent = participant.view() == null
                 || participant.isManager()
-                || participant.otherGroups().isMember(peer.peer())
-                || !participant.view().contains(peer.peer());
-        return isUrgent ? 1 : factor;
+                || participant.otherGroups().isMember(peer)
+                || !participant.view().contains(peer);
+        return isUrgent ? 0 : participant.view().size();
     }
 
-    /**
-     * Returns true for a large ring's new manager that may still be reading the promises. Its acknowledgements wait
-     * behind those, and everybody's probes would only lengthen that queue.
-     */
+    /** Returns true for a nominee or a new manager whose late acknowledgements are no evidence against it. */
     boolean isSettlingManager(PeerId peer) {
-        NodeRef manager = participant.leader();
-        return manager != null
-                && manager.peer().equals(peer)
-                && isMember()
-                && participant.ring().election().isLeaderSettlingIn(ringNodes().size())
+        return isMember()
+                && participant.ring().election().isSettlingIn(peer.uid())
                 && !participant.otherGroups().isMember(peer);
     }
 
@@ -154,18 +142,21 @@ final class RingWatch {
     }
 
     /**
-     * Adjusts the monitoring to a verdict. When a large ring's manager crashes, that waits for the next heartbeat: its
-     * machine is still up, and opening ten sockets on every member would only delay the election.
+     * Adjusts the monitoring to a verdict. When the manager crashes, its machine is still up. Until its next heartbeat,
+     * a member that cannot monitor the whole ring then keeps to the nearest on each side, because opening ten sockets
+     * on every member would only delay the election. Those two notice it if the nominee crashes too.
      */
     void onDead(Death death) {
         boolean isElecting = participant.leader() == null && beatsWithoutManager == 0;
-        if (!death.crashed() || !isElecting || WaitFactor.of(ringNodes().size()) == 1) {
-            monitorPeers();
-        }
+        monitorPeers(death.crashed() && isElecting && ringNodes().size() > 2 * NEIGHBOURS ? 1 : NEIGHBOURS);
     }
 
     /** Tells the failure detector and the links about the current members and roles. */
     void monitorPeers() {
+        monitorPeers(NEIGHBOURS);
+    }
+
+    private void monitorPeers(int neighbours) {
         List<NodeRef> monitored = new ArrayList<>();
         List<NodeRef> members = new ArrayList<>(ringNodes());
         if (isMember()) {
@@ -176,7 +167,7 @@ final class RingWatch {
                             ? members.stream()
                                     .filter(this::isMonitoredWithManager)
                                     .toList()
-                            : heartbeatPeers());
+                            : heartbeatPeers(neighbours));
             monitored.addAll(participant.ring().awaitedJoiners());
         } else if (participant.leader() != null) {
             monitored.add(

@@ -22,8 +22,6 @@ import org.gavel.protocol.wire.Message;
  * do, even when its sender dies halfway.
  */
 public final class Verdicts {
-    /** A notice reaches a ring on a LAN well within this time. */
-    private static final long TURN_MS = 20;
 
     private final NodeContext context;
     private final PeerId self;
@@ -47,7 +45,8 @@ public final class Verdicts {
         this.onVerdict = onVerdict;
         this.watcher = watcher;
         self = context.self().peer();
-        multicast = new FifoMulticast(Links.RING_GROUP, context.self(), context.host(), links, context.health()::isDead, new Heard());
+        multicast = new FifoMulticast(Links.RING_GROUP, context.self(), context.host(), links, context.health()::isDead,
+            size -> context.detector().waits(size).noticeRoundMs(), new Heard());
         watcher.onSeat();
     }
 
@@ -112,9 +111,8 @@ public final class Verdicts {
         if (turns == 0) {
             sendOrKeep(verdict);
         } else {
-            // After a crash, the others wait for this notice (rule 5), and their rounds end at different times anyway.
-            long graceMs = verdict.crashed() ? 0 : context.detector().graceMs();
-            waiting.put(dead, context.host().schedule(turns * (TURN_MS + graceMs / 2), () -> {
+            long turnMs = context.detector().waits(members.size()).noticeTurnMs(verdict.crashed());
+            waiting.put(dead, context.host().schedule(turns * turnMs, () -> {
                 waiting.remove(dead);
                 sendOrKeep(verdict);
             }));

@@ -46,7 +46,7 @@ final class Failover {
 
         void onFailed(String reason);
 
-        /** A part of the log has arrived, or a recheck has begun, so the timeout starts again. */
+        /** A promise or a part of the log has arrived, or a recheck has begun, so the timeout starts again. */
         void onProgress();
     }
 
@@ -223,6 +223,9 @@ final class Failover {
         PromisedLog earlier = promises.get(from.uid());
         if (promise.epoch() != epoch || node == null || !node.peer().equals(from)) {
             return;
+        }
+        if (earlier == null || recheck.awaits(from.uid())) {
+            outcome.onProgress();
         }
         if (earlier != null && earlier.isRepeatedBy(promise)) {
             if (recheck.onRepeated(from.uid(), promise)) {

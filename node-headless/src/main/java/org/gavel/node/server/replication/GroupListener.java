@@ -68,8 +68,8 @@ public interface GroupListener {
         return 0;
     }
 
-    /** Returns how much longer than usual a failover may take, because this machine is slow. */
-    default long graceMs() {
+    /** Returns how much longer than usual the next promise of so many voters may take, because this machine is slow. */
+    default long graceMs(int voters) {
         return 0;
     }
 

@@ -267,7 +267,8 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
     }
 
     private void startFailoverTimer() {
-        failoverTimeoutMs = settings.takeOverTimeoutMs() + listener.graceMs();
+        failoverTimeoutMs = settings.takeOverTimeoutMs()
+                + listener.graceMs((int) replicas.nodes().count());
         timers.set(TimerKey.FAILOVER, failoverTimeoutMs);
     }
 
@@ -407,7 +408,9 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
             case COMMIT -> leadership.sender().sendCommitIndex();
             case BATCH -> scheduleSend();
             case STALL -> {
-                if (leadership.sender().probeStalled()) {
+                // After a late timer, the answers may be waiting unread.
+                if (host.lastTimerLatenessMs() > settings.stallMs() / 4
+                        || leadership.sender().probeStalled()) {
                     scheduleSend();
                 }
             }

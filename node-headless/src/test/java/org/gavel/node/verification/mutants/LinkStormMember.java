@@ -35,7 +35,7 @@ final class LinkStormMember implements LinkListener {
         this.host = host;
         ref = new NodeRef(new Uid(uid), 100, host.address(), host.name(), ProcessIdentity.UNKNOWN);
         links = new LinkLayer(host, ref, "storm", this);
-        multicast = new FifoMulticast(GROUP, ref, host, links, node -> false, this::onDelivered);
+        multicast = new FifoMulticast(GROUP, ref, host, links, node -> false, size -> 500, this::onDelivered);
         host.start(links);
     }
 

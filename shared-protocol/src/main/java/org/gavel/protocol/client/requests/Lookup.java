@@ -14,7 +14,7 @@ import org.gavel.protocol.wire.Message;
  */
 public final class Lookup {
     /** Pauses between the broadcasts of a first search; the last one repeats. They stay short while a silent manager would be replaced. */
-    static final long[] PAUSES_MS = {100, 200, 200, 200, 200, 200, 200, 400, 1_000};
+    static final long[] PAUSES_MS = {100, 200, 200, 200, 200, 200, 200, 400, 400, 400, 400, 1_000};
     /** After a crash hint a successor is due within a few hundred ms: ask densely at first, so that a bid need not wait for a pause. */
     static final long[] HURRIED_PAUSES_MS = {50, 50, 50, 50, 50, 50, 100, 100, 100, 200, 400, 1_000};
 
@@ -39,6 +39,8 @@ public final class Lookup {
     private long[] pausesMs;
     private int round;
     private int unanswered;
+    /** When this search began, or -1 once the awaited node has answered it. */
+    private long awaitedSinceMs = -1;
 
     /**
      * @param auctionId null: just the cluster
@@ -59,6 +61,15 @@ public final class Lookup {
         lateness.add(Math.min(ms, PAUSES_MS[PAUSES_MS.length - 1]), host.nowMs());
     }
 
+    /** The awaited node is alive and only slow. Asking it and the other known nodes as densely would make it slower still. */
+    public void onAwaitedAnswer(long answeredId) {
+        unanswered = 0;
+        if (answeredId == requestId && awaitedSinceMs >= 0) {
+            onAnswerAfter(host.nowMs() - awaitedSinceMs);
+            awaitedSinceMs = -1;
+        }
+    }
+
     long latenessMs() {
         return lateness.at(host.nowMs());
     }
@@ -68,6 +79,7 @@ public final class Lookup {
         if (next == null) {
             pausesMs = hurried ? HURRIED_PAUSES_MS : PAUSES_MS;
             round = 0;
+            awaitedSinceMs = host.nowMs();
             // Consecutive IDs get consecutive pages of the members, so a client soon knows every node that could relay.
             requestId = requestId == 0 ? host.random() : requestId + 1;
             ask();

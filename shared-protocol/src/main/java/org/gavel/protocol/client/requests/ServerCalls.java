@@ -79,6 +79,8 @@ public final class ServerCalls {
     /** When a node of this protocol version last answered a lookup or a request; -1 if none has. */
     private long compatibleAtMs = -1;
     private boolean refusedByOtherVersion;
+    /** Whether a member has said that it knows no manager, and no reply has named one since. */
+    private boolean lacksManager;
     /** Named by the latest answer. */
     private List<NodeRef> servers = List.of();
 
@@ -235,6 +237,7 @@ public final class ServerCalls {
         preference.onReply(reply);
         warning.onReply(reply);
         boolean quorum = QuorumPreference.hasQuorum(reply) && !reply.view().isNone();
+        lacksManager &= !quorum;
         if (quorum && foundation != 0 && foundation == withoutQuorum && !staysWithOwnRing()) {
             foundation = reply.view().foundation();
         }
@@ -320,6 +323,7 @@ public final class ServerCalls {
 
     public void onReply(PeerId from, Message.Reply reply) {
         compatibleAtMs = host.nowMs();
+        lacksManager |= reply.code().equals("no-manager");
         Call call = calls.get(reply.requestId());
         if (call == null) {
             return;
@@ -482,7 +486,8 @@ public final class ServerCalls {
             finish(call, null, new NoAnswerException(call.formingReason));
             return;
         }
-        finish(call, null, heard ? new NoAnswerException("the cluster is reachable, but no manager answered within "
+        String cause = lacksManager ? "the cluster has no manager, and elected none" : "the cluster is reachable, but no manager answered";
+        finish(call, null, heard ? new NoAnswerException(cause + " within "
                 + settings.timeoutMs() + " ms; try again, perhaps with a larger --timeout") : noCluster());
     }
 

@@ -198,6 +198,9 @@ public final class Attachment {
         NodeRef named = reply.active();
         unknowns = "unknown".equals(reply.auctionState()) ? unknowns : 0;
         boolean ownWord = named != null && reply.answerer() != null && named.sameStart(reply.answerer());
+        if (ownWord && isAttached() && named.sameStart(active) && "running".equals(reply.auctionState())) {
+            lookup.onAwaitedAnswer(reply.requestId());
+        }
         if (named != null && isNews(named, ownWord, "paused".equals(reply.auctionState()))) {
             becomeAttaching(named, reply.group());
         } else if (named == null && state == State.LOOKING && "finished".equals(reply.auctionState()) && reply.answerer() != null) {

@@ -32,6 +32,6 @@ record ElectionBounds(int crashes, int starters, int losses, int early, boolean 
      */
     Set<String> unseen(boolean reduced) {
         return hearing(reduced) != ElectionSubject.Hearing.ONCE ? Set.of()
-                : Set.of("Token.initiator", "Token.hops", "Elected.hops", "LcrElection.bestInitiator", "LcrElection.bestHops", "Hop.message");
+                : Set.of("Token.initiator", "Token.hops", "Elected.hops", "LcrElection.initiator", "LcrElection.hopCount", "Hop.message");
     }
 }

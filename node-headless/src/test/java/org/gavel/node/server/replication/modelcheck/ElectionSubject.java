@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.gavel.protocol.election.ElectionListener;
-import org.gavel.protocol.election.ElectionSettings;
 import org.gavel.protocol.election.ElectionState;
 import org.gavel.protocol.election.ElectionStatus;
 import org.gavel.protocol.election.LcrElection;
@@ -77,7 +76,7 @@ final class ElectionSubject implements Subject, ElectionListener {
         this.hearing = hearing;
         NodeRef self = ring.get(place);
         host = new SmallHost(self, false);
-        election = new LcrElection(5, self, host, host, this, new ElectionSettings(50, resendsMax, 1_000, 2_000, 100));
+        election = new LcrElection(5, self, host, host, this, resendsMax);
         numbers = new HopNumbers(election, dead);
         Set<Uid> all = ring.stream().map(NodeRef::uid).collect(Collectors.toSet());
         host.pass(() -> election.installRing(VIEW, ring, all));

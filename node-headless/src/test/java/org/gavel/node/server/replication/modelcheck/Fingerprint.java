@@ -23,8 +23,8 @@ import org.gavel.protocol.link.Links;
  */
 final class Fingerprint {
     /** Class.field that decides nothing here; {@code highestEpoch} only tells leaps of a thousand million epochs, and what to ask for when a node is known ended. */
-    private static final Set<String> UNSEEN = Set.of("ElectionTrace.passed", "ElectionTrace.swallowed", "ElectionTrace.because", "LcrElection.round",
-        "LcrElection.failures", "LcrElection.failedRound", "ElectionRecorder.tally",
+    private static final Set<String> UNSEEN = Set.of("ElectionTrace.passed", "ElectionTrace.swallowed", "ElectionTrace.because", "LcrElection.attempt",
+        "ElectionDeadline.failures", "ElectionDeadline.mayFail", "ElectionDeadline.progress", "ElectionRecorder.tally",
             "RingHops.tokensSent", "RingHops.electedSent", "RingHops.resends", "RingHops.repairs", "HopGate.dropped", "Replica.snapshotBytes",
             "ReplicaLog.outcomes", "GroupRoles.highestEpoch");
 

@@ -1,0 +1,113 @@
+package org.gavel.node.verification.simulation.classroom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.gavel.node.TestProfile;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Plays a few seeds of the scoreboard's hardest cells, with thirty nodes. */
+class ClassOnWifiTest {
+    private static final long FIRST_SEED = SimulatedNetwork.seedOr(1);
+    private static final int SEEDS = Integer.getInteger("gavel.seeds", TestProfile.size(2, 10));
+
+    @ParameterizedTest
+    @CsvSource({
+        "MANAGER_AND_NOMINEE_KILLED, 30/20, 6000",
+        "MANAGER_AND_NOMINEE_KILLED, 30/20/pauses, 7000",
+        "SUCCESSOR_UNPLUGGED, 30/0, 2000",
+        "THIRD_CLOSED_THEN_MANAGER_KILLED, 30/5, 4000",
+        "THREE_HIGHEST_CLOSED, 30/10, 4000"
+    })
+    void shouldSoonHaveAManagerAgain(Incident incident, String conditions, long leaderlessMsMax) {
+        List<Score> scores = Scoreboard.play(incident, Conditions.parse(conditions), FIRST_SEED, SEEDS);
+
+        assertThat(scores).allSatisfy(score -> {
+            assertThat(score.leaderlessMs()).isBetween(1L, leaderlessMsMax);
+            assertThat(score.failedRequests()).isZero();
+            assertThat(score.needlessElections()).isZero();
+            assertThat(score.needlessEvictions()).isZero();
+        });
+    }
+
+    @Test
+    @Tag("full")
+    void shouldNotLetAWaitingBidderOverloadAStarvedClass() {
+        List<Score> scores = Scoreboard.play(Incident.MANAGER_KILLED, Conditions.starved(30), FIRST_SEED, SEEDS);
+
+        assertThat(scores)
+                .allSatisfy(score -> assertThat(score.needlessElections()).isZero());
+    }
+
+    @Test
+    @Tag("full")
+    void shouldNotSendMoreTheLongerThereIsNoManager() {
+        World world = settledClass(Conditions.onWifi(30, 20));
+        world.manager().powerOff();
+        world.livingNodes().subList(0, 14).forEach(SimulatedNode::powerOff);
+
+        long first = datagramsWithin(world, 30_000);
+        long second = datagramsWithin(world, 30_000);
+        long third = datagramsWithin(world, 30_000);
+
+        assertThat(world.manager()).isNull();
+        assertThat(second).isLessThanOrEqualTo(first);
+        assertThat(third).as("within the noise of random loss").isLessThanOrEqualTo(second * 11 / 10);
+    }
+
+    /** Half of the class is gone, and the client cannot hear the member that answers in place of the manager. */
+    @Test
+    void shouldTellASearchingClientThatTheClusterHasNoManager() {
+        Conditions conditions = Conditions.onWifi(10, 0);
+        World world = settledClass(conditions);
+        world.livingNodes().stream()
+                .filter(node -> rankOf(node) > conditions.nodes() / 2)
+                .forEach(SimulatedNode::kill);
+        SimulatedNode responder = world.livingNodes().stream()
+                .max(Comparator.comparing(SimulatedNode::uid))
+                .orElseThrow();
+        world.network()
+                .cutWhen((from, to) -> from == responder.host() && to.name().equals("lea"));
+        world.clientTimeoutMs(8_000);
+
+        CompletableFuture<?> list = world.newClient("lea").client().list();
+        world.run(7_900);
+        assertThat(list).isNotDone();
+        world.run(200);
+
+        assertThat(list.handle((answer, failure) -> failure.getMessage()).getNow(""))
+                .contains("the cluster has no manager");
+    }
+
+    private static long rankOf(SimulatedNode node) {
+        return node.uid().value() >> 56;
+    }
+
+    private static World settledClass(Conditions conditions) {
+        Classroom room = new Classroom(conditions, FIRST_SEED);
+        room.startNodes();
+        assertThat(room.world().runUntil(room.world()::isSettled, 60_000)).isTrue();
+        room.run(10_000);
+        return room.world();
+    }
+
+    private static long datagramsWithin(World world, long ms) {
+        long before = datagrams(world);
+        world.run(ms);
+        return datagrams(world) - before;
+    }
+
+    private static long datagrams(World world) {
+        return world.livingNodes().stream()
+                .mapToLong(node -> node.host().datagramsSent())
+                .sum();
+    }
+}
