@@ -505,14 +505,14 @@ public final class FailureDetector {
 
     // ---------------------------------------------------------------- verdicts (rules 5 and 10)
 
-    /** Declares the suspect dead if the findings allow that, and returns true if it has. */
+    /** Declares the suspect dead if the facts allow that, and returns true if it has. */
     private boolean judge(Peer peer, boolean hasExited) {
         Suspicion suspicion = peer.suspicion;
         if (suspicion == null || peer.health.isDead() && !hasExited) {
             return false;
         }
-        Findings findings = suspicion.findings(hasExited, peer.monitored, witnesses(peer));
-        Optional<Findings.Grounds> verdict = findings.grounds();
+        SuspicionFacts facts = suspicion.facts(hasExited, peer.monitored, witnesses(peer));
+        Optional<SuspicionFacts.Grounds> verdict = facts.grounds();
         verdict.ifPresent(grounds -> {
             boolean isProven = hasExited
                     ? host.hasEnded(peer.node.process())
@@ -523,7 +523,7 @@ public final class FailureDetector {
             if (grounds.isCrash()) {
                 links.onCrashed(peer.node);
             }
-            String reason = findings.describe(grounds, host.nowMs() - suspicion.beganMs);
+            String reason = facts.describe(grounds, host.nowMs() - suspicion.beganMs);
             declare(peer, isProven ? Health.CONFIRMED_DEAD : Health.PRESUMED_DEAD, grounds.isCrash(), reason);
         });
         return verdict.isPresent();

@@ -201,12 +201,12 @@ final class Suspicion {
      * Sums up the evidence. Time counts only up to the end of the last round, because this node may have stalled since.
      * A process that is shutting down is left to fall silent, whatever others have noticed.
      */
-    Findings findings(boolean hasExited, boolean isMonitored, List<NodeRef> witnesses) {
+    SuspicionFacts facts(boolean hasExited, boolean isMonitored, List<NodeRef> witnesses) {
         long agreeing = witnesses.stream()
                 .map(NodeRef::peer)
                 .filter(poll.agreeing()::contains)
                 .count();
-        return new Findings(
+        return new SuspicionFacts(
                 evidence,
                 hasExited,
                 !saidGoodbye && crashReporters.containsAll(Set.of(Source.THIS_NODE, Source.NOTICE)),

@@ -2,12 +2,12 @@ package org.gavel.protocol.heartbeat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.gavel.protocol.heartbeat.Findings.Grounds;
 import org.gavel.protocol.heartbeat.Suspicion.Evidence;
+import org.gavel.protocol.heartbeat.SuspicionFacts.Grounds;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class FindingsTest {
+class SuspicionFactsTest {
     /** There are four voters. An empty last cell means that the peer may be alive. */
     @ParameterizedTest
     @CsvSource({
@@ -29,9 +29,9 @@ class FindingsTest {
             long votes,
             boolean mayDecideAlone,
             Grounds expected) {
-        Findings findings =
-                new Findings(evidence, hasExited, isCrashNoticed, isRoundUnanswered, votes, 4, mayDecideAlone);
+        SuspicionFacts facts =
+                new SuspicionFacts(evidence, hasExited, isCrashNoticed, isRoundUnanswered, votes, 4, mayDecideAlone);
 
-        assertThat(findings.grounds().orElse(null)).isEqualTo(expected);
+        assertThat(facts.grounds().orElse(null)).isEqualTo(expected);
     }
 }

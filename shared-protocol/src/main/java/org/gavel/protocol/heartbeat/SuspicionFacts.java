@@ -13,7 +13,7 @@ import org.gavel.protocol.heartbeat.Suspicion.Evidence;
  * @param voters the witnesses and this node
  * @param mayDecideAlone whether this node has run out of patience, and need not wait for witnesses any longer
  */
-record Findings(
+record SuspicionFacts(
         Evidence evidence,
         boolean hasExited,
         boolean isCrashNoticed,
