@@ -4,7 +4,7 @@ import org.gavel.protocol.identity.Uid;
 
 /** What a member does with a token, by the rule of Le Lann, Chang and Roberts (design.md section 2). */
 enum LcrRule {
-    /** The token has a higher ID than any that this member has sent, so it goes on. */
+    /** The token has a higher ID than any that this member has sent, so it is forwarded. */
     FORWARD,
     /** The token has a lower ID than this member, which has sent nothing yet. It sends its own ID instead. */
     REPLACE,

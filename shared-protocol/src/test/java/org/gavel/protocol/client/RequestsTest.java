@@ -31,8 +31,14 @@ class RequestsTest {
     void shouldSayThatNoClusterWasHeardWhenNobodyAnswers() {
         TestClient client = new TestClient(network, "mika");
         Throwable failure = client.failure(client.call(AuctionClient::status));
-        assertThat(failure).isInstanceOf(NoClusterException.class).hasMessageContaining("'gavel'");
+        assertThat(failure).isInstanceOf(NoClusterException.class).hasMessageContaining("'gavel'").hasMessageNotContaining("--timeout");
         assertThat(network.nowMs()).isBetween(5_000.0, 5_100.0);
+    }
+
+    @Test
+    void shouldAdviseALargerTimeoutAfterAHastySearch() {
+        TestClient client = new TestClient(network, "mika", ClientSettings.defaults("gavel", new Uid(7), "mika").withTimeoutMs(500));
+        assertThat(client.failure(client.call(AuctionClient::status))).isInstanceOf(NoClusterException.class).hasMessageContaining("a larger --timeout");
     }
 
     @Test

@@ -70,7 +70,7 @@ public final class SimulateCommand extends BoundedCommand {
     @Option(names = "--shared-nodes", description = "let each node serve several auctions, as an event of version 0.4 does")
     boolean sharedNodes;
 
-    @Option(names = "--wifi", paramLabel = "PERCENT", description = "lose at least PERCENT of the datagrams and delay the others by 2 to 30 ms, also after the faults have ended (default: a wired network)")
+    @Option(names = "--wifi", paramLabel = "PERCENT", description = "lose at least PERCENT (1 to 30) of the datagrams and delay the others by 2 to 30 ms, also after the faults have ended (default: a wired network)")
     Integer wifiLossPercent;
 
     @Option(names = "--mode", paramLabel = "MODE", description = {"faults: faults come and go, and the cluster must recover (default)",
