@@ -462,7 +462,7 @@ public final class ServerCalls {
             return new NoClusterException("no node of cluster '" + settings.cluster() + "' was found, but " + names + (others.size() > NAMED_MAX ? " and more" : "")
                 + " answered; choose with --cluster, or check --port and --bind." + host.outlook());
         }
-        boolean isHasty = settings.timeoutMs() > 0 && settings.timeoutMs() < settings.discoveryMs();
+        boolean isHasty = settings.discoveryMs() < ClientSettings.DISCOVERY_MS;
         return new NoClusterException("no node of cluster '" + settings.cluster() + "' was found; is one running, and does it use the same --cluster, "
                 + "--port and --bind?" + (isHasty ? " During an election, a search needs a larger --timeout." : "") + host.outlook());
     }
