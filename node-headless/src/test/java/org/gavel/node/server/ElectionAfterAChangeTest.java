@@ -76,7 +76,10 @@ class ElectionAfterAChangeTest {
         cluster.await("another active", () -> cluster.active(LAMP) != null, 10_000);
         Running active = cluster.active(LAMP);
         ReplicatedGroup log = cluster.group(active, LAMP).group();
-        while (log.latestConfiguration().index() == 0 || cluster.followers(LAMP).stream().anyMatch(f -> !log.latestConfiguration().equals(latest(f, LAMP)))) {
+        cluster.await("a new configuration", () -> log.latestConfiguration().index() > 0, 10_000);
+        // The acknowledgements are held back, so that every follower has the entry before it is committed.
+        cluster.followers(LAMP).forEach(f -> cluster.net.clog(f.host, active.host, 20));
+        while (cluster.followers(LAMP).stream().anyMatch(f -> !log.latestConfiguration().equals(latest(f, LAMP)))) {
             cluster.net.step();
         }
         Configuration newest = log.latestConfiguration();
