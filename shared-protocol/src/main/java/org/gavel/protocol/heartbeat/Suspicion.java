@@ -62,6 +62,9 @@ final class Suspicion {
     private int rounds;
     private long roundMs;
     private long unansweredMs;
+    /** How long the witnesses' answers have been collected. */
+    private long polledMs;
+
     private boolean exhausted;
     private boolean silent;
     private long lastRoundEndMs;
@@ -148,7 +151,9 @@ final class Suspicion {
     void endRound(long nowMs, long timerLateMs, long patienceMs) {
         rounds++;
         lastRoundEndMs = nowMs;
-        if (roundMs >= settings.periodMs()) {
+        polledMs += roundMs;
+        if (polledMs >= Math.max(settings.periodMs(), 2 * patienceMs)) {
+            polledMs = 0;
             poll.expire();
         }
         unansweredMs += timerLateMs > PUNCTUAL_MS ? roundMs / 4 + 1 : roundMs;
