@@ -88,6 +88,7 @@ final class Sides {
             banners.add(new Banner(Banner.Kind.NOTICE, told));
         }
         banners.addAll(CatalogueBanner.of(frame.market()));
+        LimitBanner.of(frame.market()).ifPresent(banners::add);
         // What has gone wrong already matters more than what might.
         machineRisk.update(frame.market(), now).filter(risk -> banners.isEmpty()).ifPresent(banners::add);
         return banners;

@@ -115,7 +115,7 @@ class CommandsTest {
     @Test
     void shouldNotCallAnUnheardPriceNone() {
         AuctionInfo unheard = new AuctionInfo("lamp-3", 4, "lamp", "Banker's lamp", "running", null, List.of(), 0, null, 0, 0, null);
-        assertThat(Tables.auctions(List.of(unheard), List.of(), Map.of()).get(1)).doesNotContain("0.00").doesNotContain("0:00").endsWith("-");
+        assertThat(Tables.auctions(List.of(unheard), List.of(), Map.of(), org.gavel.protocol.identity.Uid.NOBODY).get(1)).doesNotContain("0.00").doesNotContain("0:00").endsWith("-");
     }
 
     /** A Chinese letter takes two places, an accent of its own none. */

@@ -1,5 +1,6 @@
 package org.gavel.node.process;
 
+import org.gavel.node.runtime.launcher.JvmLauncher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -79,6 +80,19 @@ final class VirtualLan implements AutoCloseable {
     /** Connects a machine to the bridge. */
     void cable(int number, String address) throws IOException, InterruptedException {
         run("ip link add eth0 netns %s type veth peer name v%d netns %s", name(number), number, bridge());
+        plugIn(number, address);
+    }
+
+    /** Creates a machine whose frames take this long to and from the bridge. */
+    void distantMachine(int number, String address, int delayMs) throws IOException, InterruptedException {
+        machine(number);
+        JvmLauncher line = new JvmLauncher(System.getProperty("java.class.path"), DelayLine.class.getName(), List.of());
+        awaitOutput(start(0, line.command(JvmFlags.SMALL_FOOTPRINT, List.of("eth0", "v" + number, String.valueOf(delayMs)))), "ready");
+        run("ip -n %s link set eth0 netns %s", bridge(), name(number));
+        plugIn(number, address);
+    }
+
+    private void plugIn(int number, String address) throws IOException, InterruptedException {
         run("ip -n %s link set v%d master br0 up", bridge(), number);
         run("ip -n %s link set eth0 up", name(number));
         address(number, address);

@@ -1,5 +1,6 @@
 package org.gavel.node.server;
 
+import org.gavel.protocol.auction.BidKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,12 +32,17 @@ final class LotTwin {
     private static final Uid CLERK = new Uid(1);
     private static final long DAY_MS = 86_400_000;
 
-    /** @param paddle the bidder, or 0 for any other step */
-    private record Step(int paddle, long seq, Uid sender, byte[] command) {}
+    /** @param bid a bid or a maximum, or null for any other step.  */
+    private record Step(int place, SaleWord bid, boolean isByClerk, Uid sender, byte[] command) {
+        boolean isOf(int paddle) {
+            return bid != null && bid.paddle() == paddle;
+        }
+    }
 
     private final String number;
     private final List<Step> steps = new ArrayList<>();
     private SaleLot terms;
+private int places;
     private LotPhase phase;
     private Map<Integer, Integer> bills = Map.of();
 
@@ -81,42 +87,84 @@ final class LotTwin {
         return phase != lot.phase() && !lot.phase().isOver() && lot.standing().bids() == 0;
     }
 
-    void onBid(SaleWord bid, long seq) {
-        steps.add(new Step(bid.paddle(), seq, CLERK, bid.toBytes()));
+    void onBid(SaleWord bid, boolean isByClerk) {
+        steps.add(new Step(++places, bid, isByClerk, CLERK, bid.toBytes()));
+    }
+
+    boolean hasBidOf(int paddle) {
+        return steps.stream().anyMatch(step -> step.isOf(paddle));
     }
 
     void onBlocked(int paddle) {
         byAuctioneer(new EndMaximums(Bidder.inTheRoom("", paddle, "").id()).toBytes());
     }
 
-    void forget(int paddle, LongPredicate isTakenBack) {
-        steps.removeIf(step -> step.paddle == paddle && isTakenBack.test(step.seq));
+    void forget(int paddle) {
+        steps.removeIf(step -> step.isOf(paddle));
+    }
+
+    /** Forgets what rules.md says that a plain undo takes back. */
+    void forgetLastStep() {
+        AuctionState state = opened();
+        Step last = null;
+        for (Step step : steps) {
+            long bids = state.lot(number).map(lot -> lot.standing().bids()).orElse(0L);
+            boolean isAccepted = apply(step, state);
+            if (step.bid != null && isAccepted && (step.isByClerk || state.lot(number).orElseThrow().standing().bids() > bids)) {
+                last = step;
+            }
+        }
+        if (last != null) {
+            forgetFrom(last);
+        }
+    }
+
+    /** The sender's later changes of the maximum go too, unless the last of them lowers it. */
+    private void forgetFrom(Step first) {
+        int paddle = first.bid.paddle();
+        List<Step> own = steps.stream().filter(step -> step.isOf(paddle) && step.place >= first.place).toList();
+        Step last = own.get(own.size() - 1);
+        steps.removeAll(own.subList(0, own.size() - 1));
+        AuctionState before = opened();
+        steps.subList(0, steps.indexOf(last)).forEach(step -> apply(step, before));
+        long inForce = before.maximumOf(Bidder.inTheRoom("", paddle, "").id(), number);
+        if (last == first || last.bid.bidKind() != BidKind.MAXIMUM || last.bid.amountCents() > inForce) {
+            steps.remove(last);
+        }
     }
 
     /** Returns false if the paddle has no bid. */
     boolean forgetLast(int paddle) {
         return steps.stream()
-                .filter(step -> step.paddle == paddle)
-                .reduce((earlier, later) -> later)
+                .filter(step -> step.isOf(paddle)).reduce((earlier, later) -> later)
                 .map(steps::remove)
                 .orElse(false);
     }
 
     private void byClerk(SaleWord command) {
-        steps.add(new Step(0, 0, CLERK, command.toBytes()));
+        steps.add(new Step(++places, null, false, CLERK, command.toBytes()));
     }
 
     private void byAuctioneer(byte[] command) {
-        steps.add(new Step(0, 0, Uid.NOBODY, command));
+        steps.add(new Step(++places, null, false, Uid.NOBODY, command));
     }
 
     /** Plays all steps, and describes the result. */
     String play() {
+        AuctionState state = opened();
+        steps.forEach(step -> apply(step, state));
+        return describe(state, number);
+    }
+
+    private static boolean apply(Step step, AuctionState state) {
+        return state.apply(0, new CommandId(step.sender, 1, 1), step.command).accepted();
+    }
+
+    private static AuctionState opened() {
         AuctionState state = new AuctionState();
         Item item = Item.ofSale("twin", "Twin", new SaleTerms(SaleWay.SILENT, DAY_MS / 2, 0, 0, 0, "", Steps.USUAL));
         state.apply(0, CommandId.NONE, AuctionCommand.open(new AuctionTerms("twin-1", item, CLERK, "", DAY_MS, 0)));
-        steps.forEach(step -> state.apply(0, new CommandId(step.sender, 1, 1), step.command));
-        return describe(state, number);
+        return state;
     }
 
     /** Describes all that decides a lot's winner and price, now or after further bids. */

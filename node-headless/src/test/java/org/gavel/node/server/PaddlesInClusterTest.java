@@ -162,4 +162,22 @@ class PaddlesInClusterTest {
             assertThat(Objects.toString(seller.get(), "")).isEqualTo(hidden ? "" : "Ida");
         }
     }
+
+@Test
+    void shouldReserveAPaddleAgainInALabThatWasStartedAfresh() {
+        assertThat(evening.await(bid(20_00, 501)).accepted()).isTrue();
+        List<SimulatedCluster.Running> old = List.copyOf(cluster.nodes);
+        old.forEach(node -> node.host.crash());
+        old.forEach(cluster::restart);
+        cluster.settle();
+        WebEvening afresh = new WebEvening(cluster);
+        afresh.beginSale(1);
+        cluster.run(60_000);
+
+        // The first attempt only tells the client that its sale is gone.
+        evening.await(bid(300_00, 501).handle((result, failure) -> result));
+        assertThat(evening.await(bid(400_00, 501)).accepted()).isTrue();
+
+        assertThat(afresh.checkIn(afresh.webNode(), "Ida").paddle()).isEqualTo(502);
+    }
 }

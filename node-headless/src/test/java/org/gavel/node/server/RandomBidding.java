@@ -1,7 +1,7 @@
 package org.gavel.node.server;
 
+import org.gavel.protocol.identity.Uid;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.gavel.node.server.WebEvening.SALE;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -39,29 +39,43 @@ final class RandomBidding {
     private static final long LOT_MS = 3_600_000;
     private static final List<Integer> JOKERS = List.of(47, 48);
     private static final int IN_FLIGHT = 100;
+
+    /** These change what the corrections meet, so they come more often than the other commands. */
+    private static final List<SaleAction> FREQUENT = List.of(SaleAction.RESTORE, SaleAction.RESUME, SaleAction.SOLD, SaleAction.PASSED, SaleAction.CLOSE_LOTS, SaleAction.NEXT, SaleAction.ACCEPT, SaleAction.REOFFER, SaleAction.BUY_NOW);
     /** The auctioneer learns of a block or a merge within this time. */
     private static final long SPREAD_MS = 300;
 
     private final RandomEvening evening;
     private final SaleWay way;
-    private final AuctionState state;
+    private final String saleId;
+private final Map<String, SecretMaxima> secrets = new LinkedHashMap<>();
     private final Map<String, LotTwin> twins = new LinkedHashMap<>();
+private AuctionState state;
 
-    RandomBidding(RandomEvening evening) {
+    RandomBidding(RandomEvening evening, String name) {
         this.evening = evening;
         way = evening.anyOf(List.of(SaleWay.SILENT, SaleWay.SILENT, SaleWay.TIMED, SaleWay.LIVE));
         evening.tell("a sale of the kind", way);
-        evening.await(evening.house.startSale(
-                SaleRequest.of("fair", "Fair", new SaleTerms(way, LOT_MS, 0, 0, 100, "€", Steps.USUAL))));
-        state = evening.cluster
-                .group(evening.cluster.active(SALE), SALE)
-                .machine()
-                .state();
+        SaleTerms terms = new SaleTerms(way, LOT_MS, 0, 0, 100, "€", Steps.USUAL);
+        saleId = evening.await(evening.house.startSale(SaleRequest.of(name, name, terms))).auctionId();
+        findState();
         say(SaleWord.lots(Stream.concat(
                         LOTS.stream().map(this::anyTerms),
                         Stream.of(SaleLot.atFixedPrice(TICKETS, LotTexts.of("Ticket", ""), TICKET_CENTS, 5)))
                 .toList()));
         say(SaleWord.begin());
+    }
+
+    private void findState() {
+        evening.cluster.await("an auctioneer", () -> evening.cluster.active(saleId) != null, LOT_MS);
+        state = evening.cluster.group(evening.cluster.active(saleId), saleId).machine().state();
+    }
+
+    void restart() {
+        evening.restart();
+        findState();
+        follow(true);
+        compare("a restart changes no lot");
     }
 
     private SaleLot anyTerms(String number) {
@@ -106,40 +120,68 @@ final class RandomBidding {
             remove(evening.anyPaddle());
         } else if (dice < 76) {
             mishear(number);
-        } else if (dice < 85) {
+        } else if (dice < 82) {
             changeConditions(number);
         } else {
-            say(anyOtherCommand(number));
+            play(evening.anyOf(evening.onceIn(2) ? FREQUENT : List.of(SaleAction.values())), number);
         }
+        secrets.values().forEach(secret -> secret.check(state));
     }
 
-    private SaleWord anyOtherCommand(String number) {
+    /** A switch expression must name every action, so a new one does not compile without its generator. */
+    private void play(SaleAction action, String number) {
         int paddle = evening.anyPaddle();
-        return evening.anyOf(List.of(
-                SaleWord.withdraw(number, ""),
-                SaleWord.restore(evening.anyOf(LOTS)),
-                SaleWord.restore(evening.anyOf(LOTS)),
-                SaleWord.lots(List.of(anyTerms(number))),
-                SaleWord.edit(anyTerms(number), lot(number).lot()),
-                way == SaleWay.LIVE ? SaleWord.sold(number) : SaleWord.closeLots(number),
-                way == SaleWay.LIVE ? SaleWord.passed(number) : SaleWord.closeLots(number),
-                SaleWord.next(""),
-                SaleWord.accept(evening.anyOf(LOTS)),
-                SaleWord.reoffer(evening.anyOf(LOTS), ""),
-                SaleWord.buyNow(number, BUY_NOW_CENTS, paddle),
-                SaleWord.buyNow(TICKETS, TICKET_CENTS, paddle),
-                SaleWord.undoPurchase(TICKETS, paddle),
-                SaleWord.paddle(paddle, "Paddle " + paddle),
-                evening.anyOf(List.of(SaleWord.call(), SaleWord.moveEnd(number, 60_000), SaleWord.title("Fête"))),
-                evening.onceIn(4) ? SaleWord.pause() : SaleWord.resume()));
+        Runnable generator = switch (action) {
+            case BID -> () -> bid(number, paddle, BidKind.BID);
+            case MAXIMUM -> () -> bid(number, paddle, BidKind.MAXIMUM);
+            case UNDO -> evening.onceIn(2) ? () -> undo(number) : saying(SaleWord.undoPurchase(TICKETS, paddle));
+            case REMOVE_BIDS -> () -> remove(paddle);
+            case BUY_NOW -> saying(evening.onceIn(2) ? SaleWord.buyNow(number, BUY_NOW_CENTS, paddle) : SaleWord.buyNow(TICKETS, TICKET_CENTS, paddle));
+            case LOTS -> saying(SaleWord.lots(List.of(anyTerms(number))));
+            case EDIT -> saying(SaleWord.edit(anyTerms(number), lot(number).lot()));
+            case REMOVE -> this::addAndRemoveALot;
+            case BEGIN -> saying(SaleWord.begin());
+            case NEXT -> saying(SaleWord.next(""));
+            case CALL -> saying(SaleWord.call());
+            case SOLD -> saying(SaleWord.sold(number));
+            case PASSED -> saying(SaleWord.passed(number));
+            case CLOSE_LOTS -> saying(SaleWord.closeLots(number));
+            case ACCEPT -> saying(SaleWord.accept(evening.anyOf(LOTS)));
+            case WITHDRAW -> saying(SaleWord.withdraw(number, ""));
+            case RESTORE -> saying(SaleWord.restore(evening.anyOf(LOTS)));
+            case REOFFER -> saying(SaleWord.reoffer(evening.anyOf(LOTS), ""));
+            case MOVE_END -> saying(SaleWord.moveEnd(number, 60_000));
+            case CLOSES -> saying(SaleWord.closes(evening.cluster.nodes.get(0).host.wallClockMs() + LOT_MS));
+            case PAUSE -> saying(SaleWord.pause());
+            case RESUME -> saying(SaleWord.resume());
+            case PADDLE -> saying(SaleWord.paddle(paddle, "Paddle " + paddle));
+            case TITLE -> saying(SaleWord.title("Fête"));
+            case CURRENCY -> saying(SaleWord.currency("€"));
+            case CLERK -> saying(SaleWord.clerk());
+            case ADMIT -> saying(SaleWord.admit(new Uid(0xAD).toString()));
+            case CLOSE_DESK, OPEN_DESK -> saying(SaleWord.closeDesk(), SaleWord.openDesk());
+            case END -> evening.onceIn(4) ? this::finish : saying();
+            case UNKNOWN -> saying(); // No client sends it.
+        };
+        generator.run();
+    }
+
+    private Runnable saying(SaleWord... commands) {
+        return () -> Stream.of(commands).forEach(this::say);
+    }
+
+    private void addAndRemoveALot() {
+        SaleLot extra = anyTerms("5");
+        saying(SaleWord.lots(List.of(extra)), SaleWord.remove(extra)).run();
     }
 
     private Optional<BidResult> say(SaleWord command) {
         evening.tell(command.type(), "lot", command.lot(), "paddle", command.paddle(), command.amountCents());
         command.lots().forEach(lot -> evening.tell("  ", lot.number(), lot.pricing()));
         Optional<BidResult> result =
-                evening.attempt(() -> evening.house.say(SALE, command)).filter(BidResult::accepted);
-        if (result.isEmpty()) {
+                evening.attempt(() -> evening.house.say(saleId, command)).filter(BidResult::accepted);
+        result.ifPresent(any -> evening.accepted.add(command.action()));
+if (result.isEmpty()) {
             evening.tell("  not accepted");
         } else if (command.bidKind() != null || command.action() == SaleAction.PADDLE) {
             evening.entered.add(command.paddle());
@@ -159,6 +201,7 @@ final class RandomBidding {
             if (!twins.containsKey(number)
                     || mayOfferAfresh && twins.get(number).isOutdatedBy(lot)) {
                 twins.put(number, new LotTwin(lot));
+secrets.put(number, new SecretMaxima(number, state));
             }
             twins.get(number).follow(lot, bills, way);
         }
@@ -170,39 +213,25 @@ final class RandomBidding {
         long cents = before.standing().minimumCents()
                 + 1_00L * evening.random.nextInt(-5, kind == BidKind.MAXIMUM ? 70 : 20) / 5 * 5;
         SaleWord command = SaleWord.bid(kind, number, Math.max(1, cents), paddle);
-        Set<Long> known = commandsOf(number, paddle);
-        Optional<GuestView> phone = evening.phoneOf(paddle);
-        if (phone.isPresent() && (evening.blocked.contains(paddle) || !evening.onceIn(4))) {
-            evening.tell("phone", kind, "lot", number, "paddle", paddle, command.amountCents());
-            evening.bidByPhone(phone.get(), SALE, number, kind, command.amountCents());
-        } else {
-            say(command);
+        Optional<GuestView> phone = evening.phoneOf(paddle).filter(any -> evening.blocked.contains(paddle) || !evening.onceIn(4));
+        phone.ifPresent(any -> evening.tell("phone", kind, "lot", number, "paddle", paddle, command.amountCents()));
+        boolean isAccepted = phone.map(guest -> evening.bidByPhone(guest, saleId, number, kind, command.amountCents()))
+                .orElseGet(() -> say(command).isPresent());
+        if (isAccepted) {
+            twins.get(number).onBid(command, phone.isEmpty());
         }
-        commandsOf(number, paddle).stream().filter(seq -> !known.contains(seq)).forEach(seq -> twins.get(number)
-                .onBid(command, seq));
+        if (isAccepted && kind == BidKind.BID) {
+            secrets.get(number).onPlainBid(command.amountCents());
+        }
         return lot(number).standing().bids() > before.standing().bids();
     }
 
-    /** Returns the places of a paddle's commands that the history does not show as taken back. */
-    private Set<Long> commandsOf(String number, int paddle) {
-        return state.history().lines().stream()
-                .filter(line -> line.lot().equals(number) && line.bidder().paddle() == paddle)
-                .filter(line -> line.kind() == HistoryLine.Kind.MAXIMUM
-                        || line.kind() == HistoryLine.Kind.BID && line.source() != HistoryLine.Source.MAXIMUM)
-                .filter(line -> !line.struck() || line.reason().code().equals("no-longer-valid"))
-                .map(HistoryLine::seq)
-                .collect(Collectors.toSet());
-    }
-
-    /** The lot must be as if the guest whom the undo names had never sent what it strikes. */
+    /** On a lot that is not open, an undo takes back the hammer. */
     private void undo(String number) {
-        say(SaleWord.undo(number, ""))
-                .flatMap(result -> result.outcome().undone())
-                .filter(undone -> undone.kind() == Undone.Kind.BID || undone.kind() == Undone.Kind.MAXIMUM)
-                .ifPresent(undone -> {
-                    Set<Long> left = commandsOf(number, undone.paddle());
-                    twins.get(number).forget(undone.paddle(), seq -> !left.contains(seq));
-                });
+        boolean wasOpen = lot(number).phase() == LotPhase.OPEN;
+        if (say(SaleWord.undo(number, "")).isPresent() && wasOpen) {
+            twins.get(number).forgetLastStep();
+        }
         compare("an undo equals the run without that bid");
     }
 
@@ -218,7 +247,7 @@ final class RandomBidding {
 
     private void remove(int paddle) {
         LOTS.stream().filter(number -> lot(number).phase() != LotPhase.SOLD).forEach(number -> twins.get(number)
-                .forget(paddle, any -> true));
+                .forget(paddle));
         say(SaleWord.removeBids(paddle, ""));
         compare("a removal equals the run in which that guest never bid");
     }
@@ -228,7 +257,7 @@ final class RandomBidding {
         List<Integer> paddles = new ArrayList<>();
         for (int left = evening.random.nextInt(1, 7); left > 0; left--) {
             int paddle = evening.onceIn(2) ? evening.anyPaddle() : evening.anyOf(JOKERS);
-            boolean hasBid = !commandsOf(number, paddle).isEmpty();
+            boolean hasBid = twins.get(number).hasBidOf(paddle);
             if (bid(number, paddle, hasBid || evening.onceIn(2) ? BidKind.BID : BidKind.MAXIMUM)) {
                 paddles.add(paddle);
             }
@@ -253,14 +282,15 @@ final class RandomBidding {
         }
         evening.tell("flood on lot", number);
         long firstCents = lot(number).standing().minimumCents();
+IntStream.rangeClosed(0, 2 * BidHistory.LOT_LINES + IN_FLIGHT).forEach(bid -> secrets.get(number).onPlainBid(firstCents + 10_00L * bid));
         for (int first = 0; first <= 2 * BidHistory.LOT_LINES; first += IN_FLIGHT) {
             IntStream.range(first, first + IN_FLIGHT)
                     .mapToObj(bid -> SaleWord.bid(number, firstCents + 10_00L * bid, JOKERS.get(bid % 2)))
-                    .map(bid -> evening.house.say(SALE, bid))
+                    .map(bid -> evening.house.say(saleId, bid))
                     .toList()
                     .forEach(evening::await);
         }
-        twins.values().forEach(twin -> twin.forget(JOKERS.get(0), any -> true));
+        twins.values().forEach(twin -> twin.forget(JOKERS.get(0)));
         say(SaleWord.removeBids(JOKERS.get(0), ""));
         remove(JOKERS.get(1));
     }

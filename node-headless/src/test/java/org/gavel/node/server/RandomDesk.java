@@ -1,7 +1,8 @@
 package org.gavel.node.server;
 
+import java.util.function.BiFunction;
+import java.util.LinkedHashMap;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.gavel.node.server.WebEvening.SALE;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -33,167 +34,94 @@ final class RandomDesk {
     private static final int LATE_PADDLE = 14;
 
     private final RandomEvening evening;
-    /** The paddles that have backed out of each fall of the hammer. */
-    private final Map<Object, Set<Integer>> declined = new HashMap<>();
-    /** The falls of the hammer that have been corrected in any way. */
-    private final Set<Object> corrected = new HashSet<>();
+    private final RandomCorrections lots;
 
-    private int paperPaddle = 100;
+    /** What makes each kind of ledger entry. */
+    private final Map<Class<? extends Change>, Runnable> generators = new LinkedHashMap<>();
+
     private boolean isErased;
 
     RandomDesk(RandomEvening evening) {
         this.evening = evening;
+        lots = new RandomCorrections(evening);
+        generators.put(Change.Correction.class, () -> lots.onAnyLot(lots::correct));
+        generators.put(Change.Voiding.class, () -> lots.onAnyLot(lots::takeAway));
+        generators.put(Change.PaperBid.class, () -> lots.onAnyLot(lots::enterPaper));
+        generators.put(Change.Naming.class, () -> importGuest(evening.anyPaddle()));
+        generators.put(Change.Charge.class, () -> forAGuest("charge", (it, guest) -> it.charge(guest, "Wine", 4_00, "€")));
+        generators.put(Change.Payment.class, this::pay);
+        generators.put(Change.Collection.class, () -> evening.unchangedBy("collecting", () -> forAGuest("collect", Changes::collect)));
+        generators.put(Change.Exclusion.class, this::exclude);
+        generators.put(Change.Cancellation.class, this::cancel);
+        generators.put(Change.Merge.class, () -> forAGuest("merge", (it, guest) -> it.merge(guest, guest(evening.anyPaddle()))));
+        generators.put(Change.Title.class, () -> evening.unchangedBy("a title", () -> evening.record("title", it -> it.changes().title("Gala"))));
+        generators.put(Change.Reversal.class, this::reverse);
+    }
+
+    Set<Class<? extends Change>> kinds() {
+        return generators.keySet();
     }
 
     void play() {
-        Ledger ledger = evening.ledger();
-        List<ResultRow> rows = ledger.rows().stream()
-                .filter(row -> row.hammer() != null && !ledger.hasFixedPrice(row))
-                .toList();
-        int dice = evening.random.nextInt(rows.isEmpty() ? 6 : 13);
+        switch (evening.random.nextInt(10)) {
+            case 0 -> checkIn();
+            case 1, 2, 3, 4 -> generators.get(Change.Correction.class).run();
+            case 5, 6 -> generators.get(Change.PaperBid.class).run();
+            default -> evening.anyOf(List.copyOf(generators.values())).run();
+        }
+    }
+
+    private Guest guest(int paddle) {
+        return evening.ledger().guest(Integer.toString(paddle));
+    }
+
+    private void forAGuest(String what, BiFunction<Changes, Guest, Change> change) {
         int paddle = evening.anyPaddle();
-        switch (dice) {
-            case 0, 1 -> checkIn();
-            case 2 -> importGuest(paddle);
-            case 3 -> record("checkout " + paddle, it -> it.changes().pay(guest(it, paddle), PaymentMethod.CASH));
-            case 4 -> record("charge " + paddle, it -> it.changes().charge(guest(it, paddle), "Wine", 4_00, "€"));
-            case 5 -> reverse(ledger);
-            case 6, 7, 8 -> offerToTheNext(evening.anyOf(rows));
-            case 9 -> offerToTheRunnerUpTwice(evening.anyOf(rows));
-            case 10 -> outbidOnPaperAndBackOut(evening.anyOf(rows));
-            default -> correct(evening.anyOf(rows), paddle);
+        evening.record(what + " " + paddle, it -> change.apply(it.changes(), guest(paddle)));
+    }
+
+    private void pay() {
+        if (evening.onceIn(2)) {
+            forAGuest("checkout", (it, guest) -> it.pay(guest, PaymentMethod.CASH));
+        } else {
+            forAGuest("part payment", (it, guest) -> it.pay(guest, PaymentMethod.CASH, 7_00, "€"));
         }
     }
 
-    private static Guest guest(Ledger ledger, int paddle) {
-        return ledger.guest(Integer.toString(paddle));
+    private String anySale() {
+        return evening.anyOf(evening.ledger().sales()).saleId();
     }
 
-    private boolean record(String what, Function<Ledger, Change> change) {
-        evening.tell(what);
-        return evening.attempt(() -> evening.house.record(change.apply(evening.ledger()), ""))
-                .isPresent();
-    }
-
-    private void reverse(Ledger ledger) {
-        int number = evening.random.nextInt(ledger.entries().size() + 1);
-        if (record("reverse " + number, it -> it.changes().reverse(number))) {
-            declined.clear();
-        }
-    }
-
-    private void correct(ResultRow row, int paddle) {
-        corrected.add(row.hammer());
-        declined.remove(row.hammer());
-        if (evening.onceIn(4)) {
-            record("void " + row.address(), it -> it.changes().voidSale(row.saleId(), row.lot()));
-        } else if (record("correct " + row.address() + " to " + paddle, it -> it.changes()
-                .correct(row.saleId(), row.lot(), paddle, null, 300_00L))) {
-            evening.entered.add(paddle);
-        }
-    }
-
-    // ---------------------------------------------------------------- second chances
-
-    private ResultRow present(ResultRow row) {
-        return evening.ledger().row(row.saleId(), row.lot());
-    }
-
-    private boolean sellTo(Optional<NextBidder> next, ResultRow row) {
-        corrected.add(row.hammer());
-        return next.isPresent()
-                && record(
-                        "sell " + row.address() + " to " + next.get().label() + " for "
-                                + next.get().cents(),
-                        it -> next.get().sale(it, row));
-    }
-
-    private void offerToTheNext(ResultRow row) {
-        Ledger before = evening.ledger();
-        ResultRow was = before.unmerged().row(row.saleId(), row.lot());
-        if (sellTo(evening.await(NextBidder.find(evening.house, before, row)), row)) {
-            Set<Integer> out = declined.computeIfAbsent(row.hammer(), any -> new HashSet<>());
-            out.addAll(was.isSold() ? was.buyer().paddles() : List.of());
-            checkNewBuyer(row, out);
-        }
-    }
-
-    private void checkNewBuyer(ResultRow row, Set<Integer> out) {
-        Ledger ledger = evening.ledger();
-        assertThat(ledger.row(row.saleId(), row.lot()).buyer().paddles())
-                .as("a second chance goes to no bill that has backed out")
-                .noneMatch(out::contains);
-        // A buyer in a single auction may be known only by the phone's ID.
-        assertThat(ledger.unmerged().row(row.saleId(), row.lot()).buyer().bidders())
-                .as("a second chance goes to no blocked guest")
-                .noneMatch(buyer -> evening.phones.stream()
-                        .anyMatch(phone -> evening.blocked.contains(phone.paddle())
-                                && (phone.paddle() == buyer.paddle()
-                                        || phone.uid().equals(buyer.id()))));
-    }
-
-    private void offerToTheRunnerUpTwice(ResultRow row) {
-        boolean isFirst = !corrected.contains(row.hammer());
-        if (sellTo(evening.await(NextBidder.runnerUp(evening.house, evening.ledger(), row)), row)) {
-            checkNewBuyer(row, isFirst ? Set.copyOf(row.buyer().paddles()) : Set.of());
-            declined.remove(row.hammer());
-            unchangedBy("a repeated --runner-up", () -> {
-                ResultRow now = present(row);
-                sellTo(evening.await(NextBidder.runnerUp(evening.house, evening.ledger(), now)), now);
-            });
-        }
-    }
-
-    private void outbidOnPaperAndBackOut(ResultRow row) {
-        Ledger before = evening.ledger();
-        if (!row.saleId().equals(SALE)
-                || !before.changes().isCorrectable(row)
-                || !corrected.add(row.hammer())
-                || row.buyer().paddles().stream().anyMatch(evening.blocked::contains)) {
-            return;
-        }
-        int paddle = evening.onceIn(3) ? nextPaddleOfACheckIn() : ++paperPaddle;
-        String line = row.lot() + " " + paddle + " " + (row.priceCents() / 100 + 30);
-        unchangedBy("a paper bid whose bidder backs out", () -> {
-            PaperBids paper =
-                    PaperBids.read(line, before, evening.await(evening.house.sale(SALE)), AmountNotation.TERMINAL);
-            assertThat(record("paper " + line, it -> paper.changes().get(0))).isTrue();
-            evening.entered.add(paddle);
-            ResultRow won = present(row);
-            sellTo(evening.await(NextBidder.find(evening.house, evening.ledger(), won)), won);
+    private void exclude() {
+        String saleId = anySale();
+        evening.unchangedBy("leaving a sale out and taking it back in", () -> {
+            if (evening.record("exclude " + saleId, it -> it.changes().exclude(saleId, true))) {
+                evening.record("include " + saleId, it -> it.changes().exclude(saleId, false));
+            }
         });
     }
 
-    private int nextPaddleOfACheckIn() {
-        return Math.max(
-                        evening.entered.stream().reduce(500, Math::max),
-                        evening.phones.stream()
-                                .mapToInt(GuestView::paddle)
-                                .max()
-                                .orElse(0))
-                + 1;
+    private void cancel() {
+        String saleId = anySale();
+        if (evening.onceIn(3)) {
+            evening.tell("cancel", saleId);
+            evening.attempt(() -> evening.house.cancelSale(saleId, "")).ifPresent(after -> assertThat(after.bills())
+                    .as("a cancelled sale is on no bill")
+                    .allMatch(bill -> bill.purchases().stream().noneMatch(row -> row.saleId().equals(saleId))));
+        }
+    }
+
+    private void reverse() {
+        int number = evening.random.nextInt(evening.ledger().entries().size() + 1);
+        if (evening.record("reverse " + number, it -> it.changes().reverse(number))) {
+            lots.onReversal();
+        }
     }
 
     // ---------------------------------------------------------------- what must change no bill
 
-    /** Describes each bill that has anything on it, without names. */
-    private List<String> bills() {
-        return evening.ledger().bills().stream()
-                .filter(bill -> bill.totalCents() != 0 || bill.paidCents() != 0)
-                .map(bill -> bill.guest().paddles() + " owes " + bill.totalCents() + bill.currency() + ", paid "
-                        + bill.paidCents())
-                .sorted()
-                .toList();
-    }
-
-    private void unchangedBy(String what, Runnable action) {
-        List<String> before = bills();
-        action.run();
-        assertThat(bills()).as("no bill is changed by %s", what).isEqualTo(before);
-    }
-
     void checkIn() {
-        unchangedBy("a check-in", () -> {
+        evening.unchangedBy("a check-in", () -> {
             GuestView guest = evening.checkIn();
             assertThat(evening.entered)
                     .as("nobody gets a paddle for which something was entered before they came")
@@ -207,7 +135,7 @@ final class RandomDesk {
         boolean wasErased = isErased
                 && evening.ledger().guests(paddle).stream()
                         .noneMatch(guest -> guest.allNames().contains("Listed"));
-        List<String> before = bills();
+        List<String> before = evening.bills();
         evening.tell("import", paddle, name);
         evening.attempt(() -> evening.house.recordAll(
                         evening.ledger().changes().guestList(List.of(new Changes.Listed(paddle, name))), ""))
@@ -216,13 +144,13 @@ final class RandomDesk {
             assertThat(evening.ledger().bills())
                     .as("a new guest does not inherit the bill of an erased one")
                     .noneMatch(bill -> bill.guest().allNames().contains(name) && bill.totalCents() != 0);
-            assertThat(bills()).as("no bill is changed by a new guest").isEqualTo(before);
+            assertThat(evening.bills()).as("no bill is changed by a new guest").isEqualTo(before);
         }
     }
 
     void eraseNames() {
         evening.tell("erase-names");
-        unchangedBy(
+        evening.unchangedBy(
                 "an erasure",
                 () -> isErased |= evening.attempt(evening.house::eraseNames).isPresent());
     }
@@ -251,12 +179,12 @@ final class RandomDesk {
         evening.await(evening.house.block(paddle, true));
         evening.blocked.add(paddle);
         evening.cluster.run(1_000);
-        evening.ledger().rows(id).stream().filter(ResultRow::isSold).forEach(this::offerToTheNext);
+        evening.ledger().rows(id).stream().filter(ResultRow::isSold).forEach(lots::offerToTheNext);
     }
 
     void holdAuctionsWithoutBids(int count) {
         evening.tell(count, "auctions without bids");
-        unchangedBy("further auctions", () -> {
+        evening.unchangedBy("further auctions", () -> {
             for (int left = count; left > 0; left--) {
                 evening.await(evening.house.say(startAuction(), SaleWord.endEarly()));
             }

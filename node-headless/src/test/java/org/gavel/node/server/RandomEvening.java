@@ -1,5 +1,11 @@
 package org.gavel.node.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import org.gavel.protocol.ledger.Change;
+import java.util.function.Function;
+import org.gavel.node.web.view.BidAnswer;
+import java.util.EnumSet;
+import org.gavel.protocol.auction.SaleAction;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +33,7 @@ import org.gavel.protocol.web.EventChange;
 /** The cluster, the people and the dice that {@link RandomBidding} and {@link RandomDesk} share in one seeded run. */
 final class RandomEvening {
     private static final List<Integer> ROOM = List.of(11, 12, 13);
+private static final long RECONNECT_MS = 3_000;
 
     final SplittableRandom random;
     final SimulatedCluster cluster;
@@ -35,6 +42,9 @@ final class RandomEvening {
     final Set<Integer> blocked = new HashSet<>();
     /** The paddles for which anything has been entered, whether or not somebody holds them. */
     final Set<Integer> entered = new HashSet<>();
+    /** The commands that a sale has accepted. */
+    final Set<SaleAction> accepted = EnumSet.noneOf(SaleAction.class);
+
     /** What has been done, for the message of a failure. */
     final List<String> story = new ArrayList<>();
 
@@ -45,7 +55,7 @@ final class RandomEvening {
     RandomEvening(long seed) {
         random = new SplittableRandom(seed);
         cluster = new SimulatedCluster(seed);
-        cluster.ofEvent("Fair", true).founders(1).start(1).settle();
+        cluster.lasting().ofEvent("Fair", true).founders(1).start(1).settle();
         evening = new WebEvening(cluster);
         house = new ConfinedClient(evening.clerk.host, evening.clerk.client, "closed");
         List<Uid> node = List.of(cluster.nodes.get(0).uid());
@@ -67,12 +77,8 @@ final class RandomEvening {
 
     /** Returns a guest's paddle, or now and then the next one that a check-in would get. */
     int anyPaddle() {
-        if (onceIn(25)) {
-            return Stream.concat(entered.stream(), phones.stream().map(GuestView::paddle))
-                            .reduce(500, Math::max)
-                    + 1;
-        }
-        return phones.isEmpty() || onceIn(2) ? anyOf(ROOM) : anyOf(phones).paddle();
+        if (onceIn(25)) { return nextPaddle(); }
+return phones.isEmpty() || onceIn(2) ? anyOf(ROOM) : anyOf(phones).paddle();
     }
 
     Optional<GuestView> phoneOf(int paddle) {
@@ -96,8 +102,49 @@ final class RandomEvening {
         tell("paddle", paddle, "gets a phone");
     }
 
-    void bidByPhone(GuestView guest, String auctionId, String lot, BidKind kind, long cents) {
-        attempt(() -> web.bid(guest, auctionId, lot, new GuestOffer(kind, cents, 1), "key-" + ++keys));
+    /** Returns true if the bid was accepted. */
+    boolean bidByPhone(GuestView guest, String auctionId, String lot, BidKind kind, long cents) {
+        return attempt(() -> web.bid(guest, auctionId, lot, new GuestOffer(kind, cents, 1), "key-" + ++keys))
+                .filter(answer -> answer.result().equals("accepted"))
+                .isPresent();
+    }
+
+    /** Cuts the power of the event's only node, and starts it again. */
+    void restart() {
+        tell("restart");
+        unchangedBy("a restart", () -> {
+            Runnable onRingChanged = cluster.nodes.get(0).onRingChanged;
+            cluster.losePower(cluster.nodes, 100);
+            cluster.nodes.get(0).onRingChanged = onRingChanged;
+            cluster.settle();
+            cluster.run(RECONNECT_MS);
+        });
+    }
+
+    /** Returns true if the ledger has taken the entry. */
+    boolean record(String what, Function<Ledger, Change> change) {
+        tell(what);
+        return attempt(() -> house.record(change.apply(ledger()), "")).isPresent();
+    }
+
+    /** Describes each bill that has anything on it, without names. */
+    List<String> bills() {
+        return ledger().bills().stream()
+                .filter(bill -> bill.totalCents() != 0 || bill.paidCents() != 0)
+                .map(bill -> bill.guest().paddles() + " owes " + bill.totalCents() + bill.currency() + ", paid " + bill.paidCents())
+                .sorted()
+                .toList();
+    }
+
+    void unchangedBy(String what, Runnable action) {
+        List<String> before = bills();
+        action.run();
+        assertThat(bills()).as("no bill is changed by %s", what).isEqualTo(before);
+    }
+
+    /** Returns the paddle that the next guest who checks in would get. */
+    int nextPaddle() {
+        return Stream.concat(entered.stream(), phones.stream().map(GuestView::paddle)).reduce(500, Math::max) + 1;
     }
 
     Ledger ledger() {

@@ -1,5 +1,7 @@
 package org.gavel.node.server;
 
+import org.gavel.protocol.ledger.Change;
+import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -131,5 +133,42 @@ class SingleAuctionBillsTest {
         awaitEnd();
 
         assertThat(billOf("Ada").currency()).isEqualTo("£");
+    }
+
+private void addItem(String id, String currency) {
+        await(desk.client.items().add(new NewItem(id, id, null, 5_00, 1_00, null, null, currency)));
+    }
+
+    private void record(Function<Ledger, Change> change) {
+        await(desk.client.record(change.apply(await(desk.client.ledger())), ""));
+    }
+
+    @Test
+    void shouldGiveOneBillInALabThatNamesOneCurrency() {
+        addItem("mug", "€");
+        sell("lamp", "Ada", 120_00);
+        sell("mug", "Ada", 5_00);
+
+        record(it -> it.changes().charge(it.guest("Ada"), "Cake", 3_00, null));
+        record(it -> it.changes().pay(it.guest("Ada"), PaymentMethod.CASH, 100_00, null));
+
+        assertThat(billOf("Ada").currency()).isEqualTo("€");
+        assertThat(billOf("Ada").balanceCents()).isEqualTo(28_00);
+    }
+
+    @Test
+    void shouldAskNobodyToPayAgainWhenALabNamesItsFirstOrSecondCurrency() {
+        sell("lamp", "Ada", 120_00);
+        record(it -> it.changes().pay(it.guest("Ada"), PaymentMethod.CASH));
+        addItem("mug", "€");
+        sell("mug", "Bo", 5_00);
+        sell("mirror", "Bo", 80_00);
+        record(it -> it.changes().pay(it.guest("Bo"), PaymentMethod.CASH));
+        addItem("jug", "£");
+        sell("jug", "Cleo", 5_00);
+
+        assertThat(billOf("Ada").balanceCents()).isZero();
+        assertThat(billOf("Bo").balanceCents()).isZero();
+        assertThat(billOf("Cleo").currency()).isEqualTo("£");
     }
 }

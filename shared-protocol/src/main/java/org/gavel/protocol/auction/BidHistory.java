@@ -1,5 +1,7 @@
 package org.gavel.protocol.auction;
 
+import java.util.stream.Collectors;
+import java.util.Set;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -209,6 +211,19 @@ public final class BidHistory {
                 .isPresent();
     }
 
+    /**
+     * Returns the amount of the bid or purchase that somebody typed in this entry. It returns nothing if the entry set a
+     * maximum, or if it has been taken back.
+     */
+    public OptionalLong typedCents(String number, long entryIndex) {
+        return find(number).stream()
+                .flatMap(lot -> lot.lines().stream())
+                .filter(line -> line.seq() == entryIndex && !line.struck() && line.source() != HistoryLine.Source.MAXIMUM)
+                .filter(line -> line.kind() == HistoryLine.Kind.BID || line.kind() == HistoryLine.Kind.PURCHASE)
+                .mapToLong(HistoryLine::amountCents)
+                .findFirst();
+    }
+
     /** Returns all lines in their order. While the auction runs, they include the secret amounts of maxima. */
     public List<HistoryLine> lines() {
         return lots().flatMap(lot -> lot.lines().stream())
@@ -244,7 +259,7 @@ public final class BidHistory {
         }
         return new HistoryPage(
                 query,
-                lines.subList(first, lines.size()),
+                isStaff ? lines.subList(first, lines.size()) : withPublicAmounts(lines.subList(first, lines.size()), reader),
                 first > 0,
                 seq,
                 lineage + 2 * revision + (isStaff ? 1 : 0),
@@ -285,6 +300,27 @@ public final class BidHistory {
         return query.lot().isEmpty()
                 ? List.copyOf(table.all())
                 : table.find(query.lot()).stream().toList();
+    }
+
+    /** The line of an undo names the amount that it took back, which others may see only if that bid is public. */
+    private List<HistoryLine> withPublicAmounts(List<HistoryLine> lines, Uid reader) {
+        Map<String, Set<Long>> amounts = new HashMap<>();
+        return lines.stream()
+                .map(line -> line.kind() == HistoryLine.Kind.UNDO
+                                && line.amountCents() > 0
+                                && (reader.isNobody() || !line.bidder().id().equals(reader))
+                                && !amounts.computeIfAbsent(line.lot(), this::publicAmounts).contains(line.amountCents())
+                        ? line.withoutAmount()
+                        : line)
+                .toList();
+    }
+
+    private Set<Long> publicAmounts(String number) {
+        return find(number).stream()
+                .flatMap(lot -> lot.lines().stream())
+                .filter(line -> line.kind() != HistoryLine.Kind.UNDO && !line.isPrivate())
+                .map(HistoryLine::amountCents)
+                .collect(Collectors.toSet());
     }
 
     /** To a rival, the bid that a new maximum places must look like a plain one. */

@@ -121,10 +121,10 @@ public record HistoryLine(
 
     /**
      * Returns true if only the staff and the line's bidder may see it. Besides the private kinds, that is a struck bid
-     * that shows how far a maximum goes.
+     * of a maximum, which shows how far that maximum or a rival's goes.
      */
     public boolean isPrivate() {
-        return kind.isPrivate() || Strikes.revealsMaximum(this);
+        return kind.isPrivate() || Strikes.revealsMaximum(this) || kind == Kind.BID && struck && source == Source.MAXIMUM;
     }
 
     /** Returns this line under other names, such as those of the guest list. */
@@ -156,8 +156,10 @@ public record HistoryLine(
     }
 
     HistoryLine withoutSecret() {
-        return kind != Kind.MAXIMUM
-                ? this
-                : new HistoryLine(seq, atMs, lot, kind, source, bidder, author, 0, count, struck, reason);
+        return kind == Kind.MAXIMUM ? withoutAmount() : this;
+    }
+
+    HistoryLine withoutAmount() {
+        return new HistoryLine(seq, atMs, lot, kind, source, bidder, author, 0, count, struck, reason);
     }
 }

@@ -17,7 +17,7 @@ import org.gavel.protocol.identity.Uid;
  * <p>A command that the rules would now refuse is struck, but it is not taken back, so the next replay tries it again.
  *
  * <p>A full history drops the commands of those who have sent the most, so a replay is exact once they are removed.
- * Until then it may miscount the bids, and an undo is refused if it would reach the gap.
+ * Until then its count of bids is marked as partial, and an undo is refused if it would reach the gap.
  *
  * <p>Clients have no history, so the outcome brings them the new prices ({@code Recomputed}).
  *

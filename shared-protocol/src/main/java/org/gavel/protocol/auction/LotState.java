@@ -21,6 +21,7 @@ import org.gavel.protocol.wire.MalformedException;
  * @param runnerUp the best bid of another bidder, which is kept when the lot has ended
  * @param maximumCents the high bidder's maximum, which nobody else may be shown; or 0
  * @param purchases what has been bought of a lot with a fixed price, which has neither bids nor a high bidder
+ * @param isCountPartial whether the standing may count too few bids, because a removal could not replay all commands
  */
 public record LotState(
         SaleLot lot,
@@ -31,7 +32,7 @@ public record LotState(
         List<Lead> earlier,
         RunnerUp runnerUp,
         long maximumCents,
-        Purchases purchases) {
+        Purchases purchases, boolean isCountPartial) {
     /** Before {@link RuleSet#FORMAT_19}, an undo returned to one of these. Clients still list them as recent bids. */
     static final int EARLIER_MAX = 3;
 
@@ -43,6 +44,11 @@ public record LotState(
         public Lead(Standing standing, CommandId bid, RunnerUp runnerUp) {
             this(standing, bid, runnerUp, 0);
         }
+    }
+
+    /** Creates the state of a lot whose count of bids is exact. */
+    public LotState(SaleLot lot, LotPhase phase, Standing standing, CommandId leadingBid, int calls, List<Lead> earlier, RunnerUp runnerUp, long maximumCents, Purchases purchases) {
+        this(lot, phase, standing, leadingBid, calls, earlier, runnerUp, maximumCents, purchases, false);
     }
 
     /** Creates the state of a lot without purchases. */
@@ -84,12 +90,12 @@ public record LotState(
         RunnerUp second = effect.loser().bidder().isNobody() ? runnerUp : effect.loser();
         Standing now = effect.after().withEnd(endsAtMs);
         return new LotState(
-                lot, phase, now, leading, 0, historyWithPresent(), second, effect.maximumCents(), purchases);
+                lot, phase, now, leading, 0, historyWithPresent(), second, effect.maximumCents(), purchases, isCountPartial);
     }
 
     /** Returns the lot after a clerk has changed the high bidder's maximum without placing a bid. It can be undone. */
     LotState withClerksMaximum(long cents) {
-        return new LotState(lot, phase, standing, leadingBid, calls, historyWithPresent(), runnerUp, cents, purchases);
+        return new LotState(lot, phase, standing, leadingBid, calls, historyWithPresent(), runnerUp, cents, purchases, isCountPartial);
     }
 
     private List<Lead> historyWithPresent() {
@@ -126,7 +132,7 @@ public record LotState(
         Lead lead = earlier.get(0);
         Standing now = lead.standing().withEnd(standing.endsAtMs());
         List<Lead> rest = earlier.subList(1, earlier.size());
-        return new LotState(lot, phase, now, lead.bid(), 0, rest, lead.runnerUp(), maximumAfterUndo(lead), purchases);
+        return new LotState(lot, phase, now, lead.bid(), 0, rest, lead.runnerUp(), maximumAfterUndo(lead), purchases, isCountPartial);
     }
 
     /** A bidder who stays winning may have changed the maximum since, and must not be held to a higher one. */
@@ -142,7 +148,7 @@ public record LotState(
     }
 
     LotState withMaximum(long cents) {
-        return new LotState(lot, phase, standing, leadingBid, calls, earlier, runnerUp, cents, purchases);
+        return new LotState(lot, phase, standing, leadingBid, calls, earlier, runnerUp, cents, purchases, isCountPartial);
     }
 
     /** Returns this lot without any maximum, including those in its undo history. */
@@ -158,7 +164,7 @@ public record LotState(
                         : one)
                 .toList();
         long keptCents = ofBidder.test(standing.leader()) ? 0 : maximumCents;
-        return new LotState(lot, phase, standing, leadingBid, calls, leads, runnerUp, keptCents, purchases);
+        return new LotState(lot, phase, standing, leadingBid, calls, leads, runnerUp, keptCents, purchases, isCountPartial);
     }
 
     /** Returns the bidders who have a maximum on this lot or in its undo history. */
@@ -190,7 +196,7 @@ public record LotState(
     }
 
     LotState withPurchases(Purchases other) {
-        return new LotState(lot, phase, standing, leadingBid, calls, earlier, runnerUp, maximumCents, other);
+        return new LotState(lot, phase, standing, leadingBid, calls, earlier, runnerUp, maximumCents, other, isCountPartial);
     }
 
     LotState withPhase(LotPhase other) {
@@ -203,15 +209,15 @@ public record LotState(
                 earlier,
                 runnerUp,
                 maximumCents,
-                purchases);
+                purchases, isCountPartial);
     }
 
     LotState withCalls(int number) {
-        return new LotState(lot, phase, standing, leadingBid, number, earlier, runnerUp, maximumCents, purchases);
+        return new LotState(lot, phase, standing, leadingBid, number, earlier, runnerUp, maximumCents, purchases, isCountPartial);
     }
 
     LotState withLot(SaleLot other) {
-        return new LotState(other, phase, standing, leadingBid, calls, earlier, runnerUp, maximumCents, purchases);
+        return new LotState(other, phase, standing, leadingBid, calls, earlier, runnerUp, maximumCents, purchases, isCountPartial);
     }
 
     LotState withEnd(long endsAtMs) {
@@ -219,7 +225,7 @@ public record LotState(
     }
 
     LotState withStanding(Standing other) {
-        return new LotState(lot, phase, other, leadingBid, calls, earlier, runnerUp, maximumCents, purchases);
+        return new LotState(lot, phase, other, leadingBid, calls, earlier, runnerUp, maximumCents, purchases, isCountPartial);
     }
 
     LotState withLeaderName(Uid leader, String name) {
@@ -242,7 +248,7 @@ public record LotState(
                                 .toList(),
                         runnerUp,
                         maximumCents,
-                        purchases);
+                        purchases, isCountPartial);
     }
 
     private static Standing named(Standing standing, Uid leader, String name) {
@@ -250,7 +256,7 @@ public record LotState(
     }
 
     /** Returns this lot with the bids that a replay has worked out. */
-    LotState withBidsOf(LotState replayed, long bids) {
+    LotState withBidsOf(LotState replayed, long bids, boolean isPartial) {
         Standing now = replayed.standing;
         return new LotState(
                 lot,
@@ -263,8 +269,7 @@ public record LotState(
                         ? replayed.earlier.stream().map(this::withKnownId).toList()
                         : List.of(),
                 replayed.runnerUp,
-                replayed.maximumCents,
-                purchases);
+                replayed.maximumCents, purchases, isPartial);
     }
 
     /** A replayed command keeps its ID if this state still has it, because its sender may be waiting for the answer. */
@@ -281,7 +286,7 @@ public record LotState(
     LotState settled() {
         return earlier.isEmpty()
                 ? this
-                : new LotState(lot, phase, standing, leadingBid, calls, List.of(), runnerUp, maximumCents, purchases);
+                : new LotState(lot, phase, standing, leadingBid, calls, List.of(), runnerUp, maximumCents, purchases, isCountPartial);
     }
 
     /** Returns true if the highest bid reaches the reserve, or if anybody has bought at the fixed price. */
@@ -298,7 +303,7 @@ public record LotState(
         return Json.add(
                 json,
                 "calls",
-                calls > 0 ? calls : null,
+                calls > 0 ? calls : null, "bidsAtLeast", isCountPartial ? true : null,
                 "earlier",
                 earlier.isEmpty() ? null : Json.array(earlier, one -> write(one, new JsonObject())));
     }
@@ -344,8 +349,7 @@ public record LotState(
                 json.numberOr("calls", 0L).intValue(),
                 json.list("earlier", EARLIER_MAX, one -> readLead(one, endsAtMs)),
                 now.runnerUp(),
-                now.maximumCents(),
-                Purchases.fromJson(json));
+                now.maximumCents(), Purchases.fromJson(json), json.flagOr("bidsAtLeast", false));
     }
 
     private static Lead readLead(JsonFields json, long endsAtMs) throws MalformedException {

@@ -112,6 +112,10 @@ final class ReplayNotes {
         return droppedBids.containsKey(bidder);
     }
 
+    boolean hasDroppedCommandsExceptOf(Uid removed) {
+        return droppedBids.keySet().stream().anyMatch(bidder -> !bidder.equals(removed));
+    }
+
     /** Returns the number of plain bids that still count, but have no line. */
     long droppedBidsExceptOf(Uid removed) {
         return droppedBids.entrySet().stream()

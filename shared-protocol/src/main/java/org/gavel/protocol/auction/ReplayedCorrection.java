@@ -36,7 +36,7 @@ record ReplayedCorrection(LotState lot, List<HistoryLine> lines, ReplayNotes not
             return Optional.empty();
         }
         LotReplay rest = replay(without(command), command.seq());
-        return Optional.of(result(rest, unexplainedBids(whole), describe(command)));
+        return Optional.of(result(rest, unexplainedBids(whole), lot.isCountPartial(), describe(command)));
     }
 
     /**
@@ -69,8 +69,8 @@ record ReplayedCorrection(LotState lot, List<HistoryLine> lines, ReplayNotes not
                         && line.bidder().id().equals(guest.uid()))
                 .findFirst()
                 .map(first -> first.seq() > gapSeq && !notes.hasDroppedCommandsOf(guest.uid())
-                        ? result(replay(rest, first.seq()), unexplainedBids(whole()), null)
-                        : result(replay(rest, 0), notes.droppedBidsExceptOf(guest.uid()), null));
+                        ? result(replay(rest, first.seq()), unexplainedBids(whole()), lot.isCountPartial(), null)
+                        : result(replay(rest, 0), notes.droppedBidsExceptOf(guest.uid()), notes.hasDroppedCommandsExceptOf(guest.uid()), null));
     }
 
     private LotReplay whole() {
@@ -86,9 +86,9 @@ record ReplayedCorrection(LotState lot, List<HistoryLine> lines, ReplayNotes not
         return Math.max(0, lot.standing().bids() - whole.lot().standing().bids());
     }
 
-    private Result result(LotReplay replay, long droppedBids, Undone undone) {
+    private Result result(LotReplay replay, long droppedBids, boolean isPartial, Undone undone) {
         long bids = replay.lot().standing().bids();
-        return new Result(lot.withBidsOf(replay.lot(), bids == 0 ? 0 : bids + droppedBids), replay.lines(), undone);
+        return new Result(lot.withBidsOf(replay.lot(), bids == 0 ? 0 : bids + droppedBids, isPartial && bids > 0), replay.lines(), undone);
     }
 
     /** Names the highest bid that the command has placed for its sender, which everybody has seen. */

@@ -235,7 +235,7 @@ public final class AuctionClient {
 
     /** Says something to a sale of many lots: a bid for one of them, or a clerk's word. Answered exactly once, as any bid is. */
     public CompletableFuture<BidResult> say(String saleId, SaleWord word) {
-        Supplier<CompletableFuture<BidResult>> call = () -> reservations.before(saleId, word, () -> withSession(saleId, session -> session.say(word)));
+        Supplier<CompletableFuture<BidResult>> call = () -> withSession(saleId, session -> reservations.before(saleId, session.reservedPaddles(), word, () -> session.say(word)));
         CompletableFuture<BidResult> answer = name.afterClaim(() -> word.type().equals("clerk") ? asClerk(call) : call.get());
         return LedgerWriter.concernsCheckout(word) ? answer.thenCompose(result -> ledgerWriter.applyToCheckout(saleId, word, result)) : answer;
     }

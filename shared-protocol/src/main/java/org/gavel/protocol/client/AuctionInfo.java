@@ -29,12 +29,18 @@ public record AuctionInfo(String auctionId, long group, String itemId, String ti
     /**
      * Which copies of an auction are in reach. Until a majority is, nobody can bid on this side of the network.
      *
-     * @param here    how many are; price, leader and bids are theirs, and a missing one may hold later bids
+     * @param here    how many are; price, leader and bids are those that they know to be committed, and a missing one may hold later bids
      * @param total   how many count; with most of them here it goes on
      * @param missing names of the nodes that are out of reach
      * @param mayRunElsewhere whether enough of those nodes may still be running to take bids beyond a network partition
+     * @param unconfirmed the further bids that those in reach have stored, or null
      */
-    public record Copies(int here, int total, List<String> missing, boolean mayRunElsewhere) {
+    public record Copies(int here, int total, List<String> missing, boolean mayRunElsewhere, UnconfirmedBids unconfirmed) {
+        /** Creates the replicas of an auction without unconfirmed bids. */
+        public Copies(int here, int total, List<String> missing, boolean mayRunElsewhere) {
+            this(here, total, missing, mayRunElsewhere, null);
+        }
+
         /** Creates the replicas of an auction that is known to be paused. */
         public Copies(int here, int total, List<String> missing) {
             this(here, total, missing, false);
@@ -118,6 +124,11 @@ public record AuctionInfo(String auctionId, long group, String itemId, String ti
     /** Returns true if no quorum of its replicas is reachable. The auction is then paused, unless it {@link #mayRunElsewhere}. */
     public boolean standsStill() {
         return copies != null;
+    }
+
+    /** Returns {@link UnconfirmedBids#sentence}, or an empty string if no bid is unconfirmed. */
+    public String unconfirmedSentence(String readerId) {
+        return copies == null || copies.unconfirmed() == null ? "" : copies.unconfirmed().sentence(bids, readerId);
     }
 
     /** A new INM lists an auction before its active has reported to it: with no bids, no price and no time left, which nobody has said. */

@@ -20,9 +20,11 @@ import org.gavel.protocol.text.Names;
  * @param quorums  the state of the ring and of the auctions' groups, for programs
  * @param doubt    the warning of a node that has answered without a quorum; else null
  * @param founders the number of nodes that a new cluster waits for before its first auction; null once it has had them
+ * @param limitWarning says that the cluster holds nine tenths of the results that it can, and how to continue; else null
  */
 public record ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn,
-                            List<Word> words, String warning, List<MachineRisk> machineRisks, CatalogueStatus catalogue, Quorums quorums, String doubt, Integer founders) {
+                            List<Word> words, String warning, List<MachineRisk> machineRisks, CatalogueStatus catalogue, Quorums quorums, String doubt, Integer founders,
+                            String limitWarning) {
     /**
      * An operator's word.
      *
@@ -30,6 +32,12 @@ public record ClusterStatus(String cluster, String viewId, String inm, List<Node
      * @param said     such as 'kill birch(0600)'
      */
     public record Word(long atMs, String operator, String said) { }
+
+    /** Creates the status of a cluster that is far from its limits. */
+    public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn,
+                         List<Word> words, String warning, List<MachineRisk> machineRisks, CatalogueStatus catalogue, Quorums quorums, String doubt, Integer founders) {
+        this(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, warning, machineRisks, catalogue, quorums, doubt, founders, null);
+    }
 
     /** Creates the status of a cluster that waits for no founders. */
     public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn,
@@ -85,7 +93,7 @@ public record ClusterStatus(String cluster, String viewId, String inm, List<Node
     }
 
     ClusterStatus withWarning(String sentence) {
-        return new ClusterStatus(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, sentence, machineRisks, catalogue, quorums, doubt, founders);
+        return new ClusterStatus(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, sentence, machineRisks, catalogue, quorums, doubt, founders, limitWarning);
     }
 
     /**

@@ -33,6 +33,8 @@ import org.gavel.protocol.wire.Worded;
  * @param valueCents the lot's stated value, or null
  * @param fixedPrice the offer and the purchases if many can buy the lot, and otherwise null. Its price is also the
  *     {@code buyNowCents} while any are left.
+ * @param bidsAtLeast true if the lot may have more bids than {@code bids}, after a removal from a very long history;
+ *     otherwise null
  */
 @JsonAdapter(FlatLotJson.class)
 public record LotInfo(
@@ -53,8 +55,7 @@ public record LotInfo(
         Long buyNowCents,
         Long maximumCents,
         Long valueCents,
-        FixedPriceInfo fixedPrice)
-        implements DescribedLot {
+        FixedPriceInfo fixedPrice, Boolean bidsAtLeast) implements DescribedLot {
     /**
      * A bid and who made it.
      *
@@ -66,6 +67,11 @@ public record LotInfo(
         public String who() {
             return LotInfo.who(name, paddle);
         }
+    }
+
+    /** Creates a lot whose count of bids is exact. */
+    public LotInfo(String lot, LotTexts texts, String state, Boolean reserveMet, long priceCents, long minimumCents, long bids, String leader, String leaderName, int paddle, int calls, long endsAtMs, Bid runnerUp, long soldAtMs, Long buyNowCents, Long maximumCents, Long valueCents, FixedPriceInfo fixedPrice) {
+        this(lot, texts, state, reserveMet, priceCents, minimumCents, bids, leader, leaderName, paddle, calls, endsAtMs, runnerUp, soldAtMs, buyNowCents, maximumCents, valueCents, fixedPrice, null);
     }
 
     /** Creates a lot without a stated value or a fixed price. */
@@ -257,8 +263,7 @@ public record LotInfo(
                 state.phase() == LotPhase.SOLD ? state.standing().endsAtMs() : 0,
                 orNull(state.buyNowOffer(terms)),
                 orNull(state.maximumOf(reader)),
-                orNull(state.lot().valueCents()),
-                fixedPrice);
+                orNull(state.lot().valueCents()), fixedPrice, state.isCountPartial() ? true : null);
     }
 
     /** Returns this lot with names for a high bidder, a runner-up and buyers who have none. */
@@ -289,7 +294,7 @@ public record LotInfo(
                 buyNowCents,
                 maximumCents,
                 valueCents,
-                fixedPrice == null ? null : fixedPrice.withGuestNames(guests));
+                fixedPrice == null ? null : fixedPrice.withGuestNames(guests), bidsAtLeast);
     }
 
     private static Long orNull(long cents) {
@@ -308,6 +313,11 @@ public record LotInfo(
     /** Returns the {@link #state} as a constant. */
     public LotPhase phase() {
         return Worded.of(LotPhase.class, state);
+    }
+
+    /** Returns true if the lot may have more bids than it counts. */
+    public boolean isCountPartial() {
+        return Boolean.TRUE.equals(bidsAtLeast);
     }
 
     public boolean hasFixedPrice() {

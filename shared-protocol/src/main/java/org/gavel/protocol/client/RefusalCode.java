@@ -11,5 +11,7 @@ public enum RefusalCode implements Worded {
     /** The cluster knows no auction with this ID. */
     NO_SUCH_AUCTION,
     /** The catalogue has no item with this ID. */
-    NO_SUCH_ITEM
+    NO_SUCH_ITEM,
+    /** The cluster holds as many results as it can. Further auctions need a new cluster. */
+    LIMIT_REACHED
 }

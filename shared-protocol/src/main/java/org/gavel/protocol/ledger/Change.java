@@ -13,8 +13,15 @@ public sealed interface Change {
      *
      * @param buyer the right buyer, or null to keep the buyer
      * @param priceCents the right price, or null to keep the price
+     * @param secondChance whether the lot goes to a bidder of its {@link SecondChances ranking}, or null if the entry
+     *     does not say, as before log format 20
      */
-    record Correction(Hammer hammer, Bidder buyer, Long priceCents) implements Change {
+    record Correction(Hammer hammer, Bidder buyer, Long priceCents, Boolean secondChance) implements Change {
+        /** Creates a correction that does not say whether it is a second chance. */
+        public Correction(Hammer hammer, Bidder buyer, Long priceCents) {
+            this(hammer, buyer, priceCents, null);
+        }
+
         @Override
         public List<Bidder> bidders() {
             return Stream.ofNullable(buyer).toList();

@@ -1,5 +1,6 @@
 package org.gavel.protocol.ledger;
 
+import java.util.Objects;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -73,7 +74,7 @@ public final class Changes {
             throw new LedgerException(
                     Kind.NOT_SOLD, "the sale of " + lotName(row) + " was voided; give a paddle to sell it again");
         }
-        return checked(new Change.Correction(Hammer.of(row), buyer, priceCents));
+        return checked(new Change.Correction(Hammer.of(row), buyer, priceCents, false));
     }
 
     public Change voidSale(String saleId, String lot) {
@@ -88,9 +89,13 @@ public final class Changes {
         return checked(new Change.Voiding(Hammer.of(row)));
     }
 
-    /** Sells a lot to one of its bidders, whom the ledger need not know yet. */
+    /** Sells a lot as a second chance to one of its bidders, whom the ledger need not know yet. */
     public Change sellTo(String saleId, String lot, Bidder buyer, long priceCents) {
-        return correct(correctable(saleId, lot), buyer, priceCents);
+        return secondChance(correctable(saleId, lot), buyer, priceCents);
+    }
+
+    private Change secondChance(ResultRow row, Bidder buyer, long priceCents) {
+        return checked(new Change.Correction(Hammer.of(row), Objects.requireNonNull(buyer), priceCents, true));
     }
 
     /** Sells a sold or voided lot to the runner-up, as far as {@link SecondChances} can tell without the history. */
@@ -102,7 +107,7 @@ public final class Changes {
                         Kind.UNKNOWN_GUEST,
                         "no runner-up is on record for " + lotName(row)
                                 + "; give a paddle and a price, or void the lot"));
-        return correct(row, offer.bidder(), offer.cents());
+        return secondChance(row, offer.bidder(), offer.cents());
     }
 
     /**
@@ -182,13 +187,18 @@ public final class Changes {
         }
         List<String> all = ledger.currencies();
         List<Bill> bills = ledger.bills(guest);
-        if (all.size() > 1 && bills.size() != 1) {
+        if (all.size() > 1 && bills.size() == 1) {
+            return bills.get(0).currency();
+        }
+        List<String> named = all.stream().filter(one -> !one.isEmpty()).toList();
+        if (named.size() > 1) {
             throw new LedgerException(
                     Kind.INVALID,
                     "the event uses several currencies (" + Ledger.join(all, one -> one.isEmpty() ? "none" : one)
                             + "); say which one you mean");
         }
-        return all.size() > 1 ? bills.get(0).currency() : all.isEmpty() ? "" : all.get(0);
+        List<Bill> open = bills.stream().filter(one -> one.balanceCents() != 0).toList();
+        return open.size() == 1 ? open.get(0).currency() : named.isEmpty() ? "" : named.get(0);
     }
 
     /** Settles all of a guest's bills: records what is left to pay as paid, and what was overpaid as refunded. */

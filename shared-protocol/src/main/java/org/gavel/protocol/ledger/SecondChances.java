@@ -1,5 +1,6 @@
 package org.gavel.protocol.ledger;
 
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -117,15 +118,18 @@ public final class SecondChances {
                 correction.buyer() == null ? buyer.bidder() : correction.buyer(),
                 correction.priceCents() == null ? buyer.cents() : correction.priceCents());
         boolean isOldBid = correction.priceCents() != null && hasBid(next);
+        // An entry from before log format 20 does not say, and counts as a second chance if it repeats an earlier bid.
+        boolean isOffered = Objects.requireNonNullElse(
+                correction.secondChance(), isOldBid && !declinedBills.contains(billOf(next)));
         if (buyer == null) {
-            isSecondChance = isOldBid;
+            isSecondChance = isOffered;
         } else if (!isSamePerson(buyer, next)) {
             // An old bid above the hammer price is a paper bid that wins after all, unless it is offered in turn.
-            boolean isWinningBid = !isOldBid
-                    || !isSecondChance && next.cents() > correction.hammer().priceCents();
-            boolean isReinstated = declinedBills.contains(billOf(next));
+            boolean isWinningBid = correction.secondChance() != null
+                    ? !isOffered
+                    : !isOldBid || !isSecondChance && next.cents() > correction.hammer().priceCents();
             dismissBuyer(isWinningBid && next.cents() > buyer.cents() && !isVoided);
-            isSecondChance = isOldBid && !isReinstated;
+            isSecondChance = isOffered;
             declinedBills.remove(billOf(next));
         }
         buyer = next;

@@ -1,5 +1,6 @@
 package org.gavel.protocol.ledger;
 
+import java.util.function.Predicate;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -33,24 +34,48 @@ public final class SingleAuctions {
         List<SaleResult> known = sales.stream()
                 .map(one -> recorded.containsKey(one.saleId()) ? withCurrency(one, recorded.get(one.saleId())) : one)
                 .toList();
-        return guess(currency, recorded.keySet(), known, entries, guests);
+        return currency.isEmpty()
+                ? inLab(recorded, known, entries, guests)
+                : moved(idsOf(known, one -> one.single() && !recorded.containsKey(one.saleId())), currency, known, entries, guests);
+    }
+
+    private static Set<String> idsOf(List<SaleResult> sales, Predicate<SaleResult> isWanted) {
+        return sales.stream().filter(isWanted).map(SaleResult::saleId).collect(Collectors.toSet());
     }
 
     /**
-     * Versions before 0.7 billed single auctions without a currency. One that was paid for in that way stays as it is,
-     * or its buyer would be asked to pay again.
+     * A lab has no currency of its own. If its items name only one, everything without a currency is billed in that
+     * one. Once there is a second, only what has been paid for in the first stays there.
      */
-    private static List<SaleResult> guess(
-            String currency,
-            Set<String> recorded,
-            List<SaleResult> sales,
-            List<LedgerEntry> entries,
-            List<CheckedIn> guests) {
-        Set<String> singles = sales.stream()
-                .filter(one -> one.single() && !recorded.contains(one.saleId()))
-                .map(SaleResult::saleId)
-                .collect(Collectors.toSet());
-        if (currency.isEmpty() || singles.isEmpty()) {
+    private static List<SaleResult> inLab(
+            Map<String, String> recorded, List<SaleResult> sales, List<LedgerEntry> entries, List<CheckedIn> guests) {
+        String first = sales.stream()
+                .map(one -> recorded.getOrDefault(one.saleId(), ""))
+                .filter(one -> !one.isEmpty())
+                .findFirst()
+                .orElse("");
+        Set<String> plain = idsOf(sales, one -> one.currency().isEmpty());
+        if (first.isEmpty() || plain.isEmpty()) {
+            return sales;
+        }
+        if (sales.stream().anyMatch(one -> !plain.contains(one.saleId()) && !Amount.currencyKey(one.currency()).equals(Amount.currencyKey(first)))) {
+            Ledger apart = Ledger.of(sales, entries, guests);
+            plain.retainAll(apart.bills().stream()
+                    .filter(bill -> bill.currency().isEmpty() && surplusCents(apart, bill.guest(), first) > 0)
+                    .flatMap(bill -> bill.purchases().stream())
+                    .map(ResultRow::saleId)
+                    .collect(Collectors.toSet()));
+        }
+        return moved(plain, first, sales, entries, guests);
+    }
+
+    /**
+     * Gives a currency to auctions that have none, such as those of versions before 0.7. One that was paid for without
+     * a currency stays as it is, or its buyer would be asked to pay again.
+     */
+    private static List<SaleResult> moved(
+            Set<String> singles, String currency, List<SaleResult> sales, List<LedgerEntry> entries, List<CheckedIn> guests) {
+        if (singles.isEmpty()) {
             return sales;
         }
         Set<String> paid = hasAmountWithoutCurrency(entries)
@@ -124,8 +149,7 @@ public final class SingleAuctions {
                 one.saleId(),
                 one.title(),
                 currency,
-                one.premiumPermille(),
-                true,
+                one.premiumPermille(), one.single(),
                 one.finished(),
                 one.bidders(),
                 one.lots());

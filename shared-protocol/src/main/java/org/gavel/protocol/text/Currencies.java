@@ -1,5 +1,8 @@
 package org.gavel.protocol.text;
 
+import java.text.DecimalFormatSymbols;
+import java.util.stream.Stream;
+import java.util.Collections;
 import java.util.Currency;
 import java.util.Locale;
 import java.util.Map;
@@ -41,6 +44,10 @@ final class Currencies {
             "€", "EUR", "EURO", "EUR", "EUROS", "EUR", "£", "GBP", "¥", "JPY", "￥", "JPY", "円", "JPY", "YEN", "JPY",
             "₩", "KRW", "원", "KRW");
 
+    /** Words that the JDK's table does not have, with the sign or code that it has for them. */
+    private static final Map<String, String> SIGNS = Map.of(
+            "DOLLAR", "$", "DOLLARS", "$", "POUND", "GBP", "POUNDS", "GBP", "FRANC", "CHF", "FRANCS", "CHF", "FRANKEN", "CHF", "FR", "CHF", "SFR", "CHF", "US$", "USD");
+
     /** Loads the JDK's table of currencies only when a bill needs it. */
     private static final class WithoutDecimals {
         static final Set<String> CODES = Currency.getAvailableCurrencies().stream()
@@ -54,6 +61,31 @@ final class Currencies {
     static String key(String currency) {
         String capitals = currency.strip().toUpperCase(Locale.ROOT);
         return CODES.getOrDefault(capitals, capitals);
+    }
+
+    /** Returns false only if both are known and have no meaning in common. 'kr' may be 'SEK', but not '€'. */
+    static boolean mayBeSame(String one, String other) {
+        if (key(one).equals(key(other))) {
+            return true;
+        }
+        Set<String> first = codesOf(one);
+        Set<String> second = codesOf(other);
+        return first.isEmpty() || second.isEmpty() || !Collections.disjoint(first, second);
+    }
+
+    /** Returns the ISO codes for which some country writes this currency. */
+    private static Set<String> codesOf(String currency) {
+        String typed = key(currency).replace(".", "");
+        String wanted = SIGNS.getOrDefault(typed, typed);
+        if (Currency.getAvailableCurrencies().stream().anyMatch(one -> one.getCurrencyCode().equals(wanted))) {
+            return Set.of(wanted);
+        }
+        return Stream.of(Locale.getAvailableLocales())
+                .filter(locale -> locale.getCountry().length() == 2)
+                .map(DecimalFormatSymbols::getInstance)
+                .filter(symbols -> symbols.getCurrencySymbol().replace(".", "").equalsIgnoreCase(wanted))
+                .map(DecimalFormatSymbols::getInternationalCurrencySymbol)
+                .collect(Collectors.toSet());
     }
 
     static boolean hasDecimals(String currency) {

@@ -32,7 +32,7 @@ public final class Money {
     }
 
     /**
-     * Returns the currency that these typed amounts name, or an empty string if they name none.
+     * Returns the currency as the first of these typed amounts names it, or an empty string if they name none.
      *
      * @throws IllegalArgumentException if they name different ones
      */
@@ -44,7 +44,7 @@ public final class Money {
                     .currency();
             if (found.isEmpty()) {
                 found = currency;
-            } else if (!currency.isEmpty() && !currencyKey(currency).equals(currencyKey(found))) {
+            } else if (!currency.isEmpty() && !Currencies.mayBeSame(currency, found)) {
                 throw new IllegalArgumentException(
                         "the prices are in both " + found + " and " + currency + "; use one currency");
             }

@@ -334,10 +334,14 @@ public sealed interface Message {
      * A node of an auction to whoever answers for the ring, at each heartbeat while no INM learns from an active how it stands. For people: nothing is decided by it.
      *
      * @param group      the JSON of its report of the group
-     * @param priceCents as this node's copy has it, like all that follows
+     * @param priceCents as this node knows it to be committed, like the leader and the bids
      * @param result     JSON of its end, without a sale's lots; empty before
      */
-    record CopyReport(String auctionId, String group, long priceCents, String leaderName, long bids, long leftMs, String result) implements Message { }
+    record CopyReport(String auctionId, String group, long priceCents, String leaderName, long bids, long leftMs, String result, Uid leader, LogTail tail) implements Message {
+        public CopyReport(String auctionId, String group, long priceCents, String leaderName, long bids, long leftMs, String result) {
+            this(auctionId, group, priceCents, leaderName, bids, leftMs, result, Uid.NOBODY, LogTail.NONE);
+        }
+    }
 
     /** A supervisor broadcasts this for a node that it keeps down. The address is its own. */
     record KeptDown(NodeRef node, long forMs) implements Message { }

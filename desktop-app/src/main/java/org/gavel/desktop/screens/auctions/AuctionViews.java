@@ -196,6 +196,11 @@ final class AuctionViews {
 
     /** Explains a delay in a bidder's terms. The protocol's own notice appears beside the auction's state. */
     static String delayMessage(BoardEntry entry, ClusterView view) {
+        String unconfirmed = PlainText.line(entry.info().unconfirmedSentence(entry.sale().userId()));
+        return (unconfirmed + " " + causeOfDelay(entry, view)).strip();
+    }
+
+    private static String causeOfDelay(BoardEntry entry, ClusterView view) {
         AuctionRow.State state = entry.row().state();
         Optional<GroupAccount> account = view.accounts().auction(entry.info()).filter(GroupAccount::isCounted);
         if (state == AuctionRow.State.NO_QUORUM && account.isPresent()) {

@@ -44,7 +44,12 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
      * @param buyNow the buy-now price while it is offered, or empty
      * @param stock how many are sold and left at a fixed price, or empty if the item takes bids
      */
-    public record Price(String caption, String amount, long bids, String buyNow, String stock) {
+    public record Price(String caption, String amount, long bids, String buyNow, String stock, boolean isCountPartial) {
+        /** Creates a price whose count of bids is exact. */
+        public Price(String caption, String amount, long bids, String buyNow, String stock) {
+            this(caption, amount, bids, buyNow, stock, false);
+        }
+
         /** Stands for a price of which nothing is known, not even whether there are bids. */
         public static final Price UNKNOWN = new Price("", "", -1, "", "");
 
@@ -55,11 +60,15 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
         }
 
         private Price lastKnown() {
-            return new Price(caption.isEmpty() ? "" : "Last known price", amount, bids, buyNow, stock);
+            return new Price(caption.isEmpty() ? "" : "Last known price", amount, bids, buyNow, stock, isCountPartial);
+        }
+
+        String count() {
+            return (isCountPartial ? "≥ " : "") + bids;
         }
 
         String bidsText() {
-            return !stock.isEmpty() ? stock : bids == 0 ? "No bids" : bids + (bids == 1 ? " bid" : " bids");
+            return !stock.isEmpty() ? stock : bids == 0 ? "No bids" : count() + (bids == 1 ? " bid" : " bids");
         }
     }
 

@@ -68,7 +68,7 @@ public final class ListingTable extends TableView<String> {
         table.addText("Auction", 8, "words", ItemView::titleWithStock);
         table.addPrice(5.7);
         table.addText("Bidder", 4.9, "words", item -> item.listing().leader());
-        table.addText("Bids", 3.4, NUMBER, item -> Long.toString(item.price().bids()));
+        table.addText("Bids", 3.4, NUMBER, item -> item.price().count());
         table.addText("Ends in", 4.9, NUMBER, item -> item.listing().state());
         table.addText("You", 5.2, "mine", item -> item.listing().mine().label());
         table.columns.dress(desk.letters().get());

@@ -602,6 +602,11 @@ public final class SaleModel {
         return me.equals(bidderId);
     }
 
+    /** Returns the ID under which the user bids. */
+    public String userId() {
+        return me;
+    }
+
     /** Returns the names of all bidders in alphabetical order, with "you" for the user. */
     public List<String> bidderNames() {
         return info.bidders().stream()

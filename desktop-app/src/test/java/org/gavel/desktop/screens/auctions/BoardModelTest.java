@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.auctions;
 
+import org.gavel.protocol.client.UnconfirmedBids;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.LinkedHashMap;
@@ -337,5 +338,31 @@ class BoardModelTest {
         assertThat(row().isOver()).isFalse();
         assertThat(row().mine()).isEqualTo(Mine.NOTHING);
         assertThat(listeners.get("lamp-1")).as("the new one is followed").isNotNull().isNotSameAs(former);
+    }
+
+    @Test
+    void shouldTellABidderThatTheirStoredBidWaits() {
+        tick(1_000);
+        listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 3, 1_000, Auctions.ME, "mika", 5_000));
+        listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.NOA, "noa", 19_000));
+        AuctionInfo paused = new AuctionInfo("lamp-1", 2, "lamp", "Banker's lamp", "paused", null, List.of(), 19_000, "noa", 2, 60_000, "lamp-1 is paused",
+            new AuctionInfo.Copies(1, 3, List.of("birch", "coral"), false, new UnconfirmedBids(1, 20_000L, "mika", Auctions.ME, null, "€")));
+        model.tick(Auctions.view(5_000, Auctions.market(4_000, paused)));
+
+        assertThat(row().priceCents()).isEqualTo(19_000);
+        assertThat(AuctionViews.delayMessage(model.entry("lamp-1"), Auctions.view(5_000, Auctions.market(4_000, paused))))
+            .startsWith("1 more bid is stored but not confirmed: €200 by you. Your bid waits for a quorum.");
+    }
+
+    @Test
+    void shouldNotCallABidderOutbidByTheirOwnBidThatOnlyTheManagerHasReported() {
+        tick(1_000);
+        listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 3, 1_000, Auctions.ME, "mika", 5_000));
+        listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.NOA, "noa", 19_000));
+        AuctionInfo later = new AuctionInfo("lamp-1", 2, "lamp", "Banker's lamp", "running", null, List.of(), 20_000, "mika", 9, 60_000, null, null, null, null, null, Auctions.ME);
+        model.tick(Auctions.view(5_000, Auctions.market(4_000, later)));
+
+        assertThat(row().mine()).isEqualTo(Mine.JOINED);
+        assertThat(model.notifications()).isEmpty();
     }
 }

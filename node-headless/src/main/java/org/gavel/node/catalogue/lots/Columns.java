@@ -645,7 +645,11 @@ final class Columns {
         String remedy = "choose what each column holds, for example with " + example;
         List<Column> asked = candidates.isEmpty() ? all : candidates;
         if (header.firstRow() == 0) {
-            ask("has no header row", "add one, such as: " + kind.exampleHeader() + "; or " + remedy, asked);
+            String addOne = "add one, such as: " + kind.exampleHeader() + "; or " + remedy;
+            UnknownHeader.in(rows)
+                    .ifPresentOrElse(
+                            row -> ask("has no header row with known words, but begins with " + row.quoted(), row.remedy(asked.get(0).index(), meaning, advice) + "; otherwise " + addOne, asked),
+                            () -> ask("has no header row", addOne, asked));
         } else {
             ask(
                     "has no column that is recognised as the " + meaning.words() + " among " + labels(all, ", "),

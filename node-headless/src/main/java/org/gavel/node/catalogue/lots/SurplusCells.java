@@ -10,7 +10,7 @@ import org.gavel.protocol.text.Digits;
 
 /**
  * Judges a row of a text that has more cells than the list has columns. Empty cells at its end are harmless, unless an
- * unquoted separator may have split a cell and pushed them there.
+ * unquoted separator may have split a cell and pushed them there. Nobody types a tab into a cell.
  */
 final class SurplusCells {
     private static final Pattern THOUSANDS = Pattern.compile("\\D*[1-9]\\d{0,2},\\d{3}(?:\\.\\d+)?\\D*");
@@ -51,7 +51,7 @@ final class SurplusCells {
     boolean mayBeShifted(Row row) {
         List<Row.Cell> cells = row.cells();
         return cells.stream().skip(width).anyMatch(cell -> !cell.isEmpty())
-                || cells.size() > regularWidth && IntStream.range(0, width - 1).anyMatch(i -> mayBeSplit(row, i));
+                || columns.table().separator() != '\t' && cells.size() > regularWidth && IntStream.range(0, width - 1).anyMatch(i -> mayBeSplit(row, i));
     }
 
     /** One surplus cell is just what a split leaves, so then any two values may be the halves, as in 'Port, 1985'. */

@@ -19,6 +19,10 @@ public final class PostgresConnector {
     private final DatabaseUrl url;
     private final String password;
 
+    /** The position of the host that answered last, so that a silent one costs its timeout only once. */
+    private volatile int lastGoodHost;
+
+
     /** With a null password, the driver looks for one in {@code .pgpass}. */
     public PostgresConnector(DatabaseUrl url, String password) {
         this.url = url;
@@ -45,16 +49,23 @@ public final class PostgresConnector {
         if (hosts.size() > 1) {
             properties.setProperty("targetServerType", "primary");
         }
-        // The driver would look for the whole list of hosts in .pgpass, as if it were one name.
-        return connectToFirst(password == null ? hosts : List.of(url.text()), properties);
+        return connectToFirst(hosts, properties);
     }
 
-    private static Connection connectToFirst(List<String> urls, Properties properties) throws SQLException {
+    /**
+     * The driver would share one timeout among all hosts, so that a silent one leaves no time for the others. It would
+     * also look for the whole list in .pgpass, as if it were one name.
+     */
+    private Connection connectToFirst(List<String> urls, Properties properties) throws SQLException {
         SQLException failure = null;
-        for (String each : urls) {
+        int first = lastGoodHost;
+        for (int tried = 0; tried < urls.size(); tried++) {
+            int host = (first + tried) % urls.size();
             try {
                 // DriverManager would hide a driver that another class loader has loaded.
-                return new Driver().connect(each, properties);
+                Connection connection = new Driver().connect(urls.get(host), properties);
+                lastGoodHost = host;
+                return connection;
             } catch (SQLException e) {
                 // A server's refusal says more than another's silence.
                 failure = failure == null || UNREACHABLE.equals(failure.getSQLState()) ? e : failure;

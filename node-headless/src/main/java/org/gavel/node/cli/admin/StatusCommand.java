@@ -1,5 +1,6 @@
 package org.gavel.node.cli.admin;
 
+import org.gavel.protocol.identity.Uid;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.QuorumWarning;
 import org.gavel.node.cli.output.CliException;
@@ -26,7 +27,7 @@ public final class StatusCommand extends ClientCommand {
     @Override
     public int run(AuctionHouse house) {
         if (!watch) {
-            show(await(house.status()), WebNodes.of(house));
+            show(await(house.status()), WebNodes.of(house), house.bidderId());
             return ExitCode.DONE;
         }
         if (context.shell() != null) {
@@ -46,7 +47,7 @@ public final class StatusCommand extends ClientCommand {
             ClusterStatus status = await(house.status());
             WebNodes web = WebNodes.of(house);
             clear();
-            show(status, web);
+            show(status, web, house.bidderId());
         } catch (ClientException e) {
             clear();
             context.lines().err(e.getMessage());
@@ -67,12 +68,12 @@ public final class StatusCommand extends ClientCommand {
         }
     }
 
-    private void show(ClusterStatus status, WebNodes web) {
+    private void show(ClusterStatus status, WebNodes web, Uid reader) {
         QuorumWarning.print(status.doubt(), context.lines());
         if (json()) {
             out(GSON.toJson(Json.add(GSON.toJsonTree(status).getAsJsonObject(), "web", web.toJson())));
         } else {
-            Tables.status(status, web.lines()).forEach(this::out);
+            Tables.status(status, web.lines(), reader).forEach(this::out);
             if (context.interactive()) { // A script that looks for these words must find only the tables' rows.
                 out("");
                 out("inm is the manager, active an auctioneer, and LEADER the high bidder.");

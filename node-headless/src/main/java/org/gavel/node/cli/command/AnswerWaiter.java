@@ -1,5 +1,6 @@
 package org.gavel.node.cli.command;
 
+import org.gavel.protocol.identity.Uid;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -22,7 +23,7 @@ public final class AnswerWaiter {
         AtomicBoolean notified = new AtomicBoolean();
         while (!awaitBriefly(answer)) {
             if (!notified.get()) {
-                house.status().thenAccept(status -> reportIfPaused(status, auction, answer, notified, lines));
+                house.status().thenAccept(status -> reportIfPaused(status, auction, house.bidderId(), answer, notified, lines));
             }
         }
         return ClientCommand.await(answer);
@@ -43,15 +44,18 @@ public final class AnswerWaiter {
     }
 
     private static void reportIfPaused(
-            ClusterStatus status, String auction, CompletableFuture<?> answer, AtomicBoolean notified, Lines lines) {
+            ClusterStatus status, String auction, Uid reader, CompletableFuture<?> answer, AtomicBoolean notified, Lines lines) {
         String advice = status.quorums().group(auction).advice();
         status.auctions().stream()
                 .filter(a -> a.auctionId().equals(auction) && a.standsStill() && !answer.isDone())
-                .map(AuctionInfo::notice)
                 .findFirst()
-                .filter(notice -> notified.compareAndSet(false, true))
-                .ifPresent(
-                        notice -> lines.err(Tables.plain(notice + "; this command keeps trying until --timeout expires"
-                                + (advice.isEmpty() ? "; 'status' shows which nodes are back" : ". " + advice))));
+                .filter(paused -> notified.compareAndSet(false, true))
+                .ifPresent(paused -> {
+                    lines.err(Tables.plain(paused.notice() + "; this command keeps trying until --timeout expires"
+                            + (advice.isEmpty() ? "; 'status' shows which nodes are back" : ". " + advice)));
+                    if (paused.copies().unconfirmed() != null) {
+                        lines.err(Tables.plain(paused.unconfirmedSentence(reader.toString())));
+                    }
+                });
     }
 }

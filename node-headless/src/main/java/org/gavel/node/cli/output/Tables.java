@@ -32,6 +32,11 @@ public final class Tables {
 
     /** @param web the lines about the nodes that serve phones */
     public static List<String> status(ClusterStatus status, List<String> web) {
+        return status(status, web, Uid.NOBODY);
+    }
+
+    /** @param reader who is told if their own bid waits */
+    public static List<String> status(ClusterStatus status, List<String> web, Uid reader) {
         Map<String, String> names = names(status.nodes());
         List<String> lines = new ArrayList<>();
         lines.add(plain("cluster " + status.cluster() + ", view " + status.viewId() + ", "
@@ -42,6 +47,9 @@ public final class Tables {
         lines.addAll(RemedyLines.ofRing(status));
         lines.addAll(MachineRisk.sentences(status.machineRisks()));
         lines.addAll(CatalogueLines.status(status.catalogue()));
+        if (status.limitWarning() != null) {
+            lines.add(plain(status.limitWarning()));
+        }
         lines.addAll(web);
         lines.add("");
         List<List<String>> rows = new ArrayList<>();
@@ -52,7 +60,7 @@ public final class Tables {
         }
         lines.addAll(TerminalColumns.aligned(rows));
         lines.add("");
-        lines.addAll(auctions(status.auctions(), names, Map.of(), status.quorums()));
+        lines.addAll(auctions(status.auctions(), names, Map.of(), status.quorums(), reader));
         lines.addAll(words(status.words()));
         return lines;
     }
@@ -86,14 +94,14 @@ public final class Tables {
      * @param nodes  whose names stand for their uids
      * @param maxima the reader's own maxima, by auction ID
      */
-    public static List<String> auctions(List<AuctionInfo> auctions, List<NodeInfo> nodes, Map<String, Long> maxima) {
-        return auctions(auctions, names(nodes), maxima, Quorums.UNKNOWN);
+    public static List<String> auctions(List<AuctionInfo> auctions, List<NodeInfo> nodes, Map<String, Long> maxima, Uid reader) {
+        return auctions(auctions, names(nodes), maxima, Quorums.UNKNOWN, reader);
     }
 
-    private static List<String> auctions(List<AuctionInfo> auctions, Map<String, String> names, Map<String, Long> maxima, Quorums quorums) {
+    private static List<String> auctions(List<AuctionInfo> auctions, Map<String, String> names, Map<String, Long> maxima, Quorums quorums, Uid reader) {
         List<AuctionInfo> over = auctions.stream().filter(a -> a.status().isOver()).toList();
         List<AuctionInfo> underWay = auctions.stream().filter(a -> !over.contains(a)).toList();
-        List<String> lines = new ArrayList<>(underWay.isEmpty() ? List.of("no auction is running") : running(underWay, names, maxima, quorums));
+        List<String> lines = new ArrayList<>(underWay.isEmpty() ? List.of("no auction is running") : running(underWay, names, maxima, quorums, reader));
         if (!over.isEmpty()) {
             lines.add("");
             int earlier = Math.max(0, over.size() - RESULTS_SHOWN);
@@ -105,7 +113,7 @@ public final class Tables {
         return lines;
     }
 
-    private static List<String> running(List<AuctionInfo> auctions, Map<String, String> names, Map<String, Long> maxima, Quorums quorums) {
+    private static List<String> running(List<AuctionInfo> auctions, Map<String, String> names, Map<String, Long> maxima, Quorums quorums, Uid reader) {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("AUCTION", "ITEM", "STATE", "ACTIVE", "FOLLOWERS", "PRICE", "LEADER", "BIDS", "ENDS IN", "BUY NOW", "YOUR MAX"));
         for (AuctionInfo auction : auctions) {
@@ -116,7 +124,7 @@ public final class Tables {
                     TerminalColumns.amount(auction.buyNowCents()), TerminalColumns.amount(maxima.get(auction.auctionId()))));
         }
         List<String> lines = new ArrayList<>(TerminalColumns.aligned(rows, 9));
-        auctions.stream().filter(a -> a.notice() != null).forEach(a -> lines.addAll(RemedyLines.ofAuction(a, quorums)));
+        auctions.stream().filter(a -> a.notice() != null).forEach(a -> lines.addAll(RemedyLines.ofAuction(a, quorums, reader.toString())));
         return lines;
     }
 

@@ -99,7 +99,7 @@ public final class SaleCommand extends PersonalCommand {
                 below ? "open, reserve not met" : lot.state(),
                 lot.phase() == LotPhase.WITHDRAWN ? "" : Money.format(lot.priceCents()),
                 lot.who(),
-                Long.toString(lot.bids()),
+                (lot.isCountPartial() ? "at least " : "") + lot.bids(),
                 lot.isOpen() ? Money.format(lot.minimumCents()) : "",
                 endsIn(sale, lot),
                 TerminalColumns.amount(lot.buyNowCents()),

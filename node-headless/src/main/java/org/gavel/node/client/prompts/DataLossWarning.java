@@ -56,12 +56,16 @@ public final class DataLossWarning {
         if (auction.copies().here() == 0 && !auction.isReported()) {
             return "The reachable nodes do not know its bids. ";
         }
-        String bids = auction.bids() == 0
-                ? "no bid"
+        String unconfirmed = auction.unconfirmedSentence("");
+        if (auction.bids() == 0 && !unconfirmed.isEmpty()) {
+            return unconfirmed + " There may be later ones. ";
+        }
+        String bids = auction.bids() == 0 ? "no bid"
                 : auction.bids() == 1
                         ? "1 bid, " + highest(auction)
                         : auction.bids() + " bids, the highest " + highest(auction);
-        return "The reachable replicas hold " + bids + "; there may be later ones. ";
+        return "The reachable replicas hold " + bids
+                + (unconfirmed.isEmpty() ? "; there" : ". " + unconfirmed + " There") + " may be later ones. ";
     }
 
     private static String highest(AuctionInfo auction) {

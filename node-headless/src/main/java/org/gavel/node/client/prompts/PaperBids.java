@@ -1,5 +1,6 @@
 package org.gavel.node.client.prompts;
 
+import org.gavel.protocol.ledger.SecondChances;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -27,6 +28,9 @@ import org.gavel.protocol.text.Digits;
  * Compares the bids on paper sheets that were collected after the close with a sale's results. Each line has a lot, a
  * paddle and an amount. A paper bid wins its lot if it is the highest, and the earlier bid wins a tie.
  *
+ * <p>A line that is on record is not entered again, whatever has become of its lot. It competes only with a new line
+ * for that lot, and only while its bidder could still get the lot.
+ *
  * @param lines what becomes of each line that is not empty
  */
 public record PaperBids(List<Line> lines) {
@@ -44,7 +48,9 @@ public record PaperBids(List<Line> lines) {
     public enum Effect {
         WINS,
         LOSES,
-        MISTAKE
+        MISTAKE,
+        /** The line has been entered before, and changes nothing. */
+        REPEATED
     }
 
     /**
@@ -56,7 +62,15 @@ public record PaperBids(List<Line> lines) {
      */
     public record Line(int number, Effect effect, String sentence, List<String> doubts, Change change) {}
 
-    private record Offer(int number, ResultRow row, LotInfo lot, int paddle, long cents, Change change) {
+    private record Offer(int number, ResultRow row, LotInfo lot, int paddle, long cents, boolean isRecorded) {
+        boolean isBelowStart() {
+            return lot.bids() == 0 && cents < lot.priceCents();
+        }
+
+        Change.Correction correction(Ledger ledger) {
+            return (Change.Correction) ledger.changes().correct(row.saleId(), row.lot(), paddle, null, cents);
+        }
+
         String words(Ledger ledger, AmountNotation notation) {
             List<Guest> holders = ledger.guests(paddle);
             return "lot " + row.lot() + " " + row.title() + ": " + notation.billed(cents, row.currency()) + " by "
@@ -76,28 +90,44 @@ public record PaperBids(List<Line> lines) {
         }
         List<Line> lines = new ArrayList<>();
         List<Offer> offers = new ArrayList<>();
+RecordedBids recorded = new RecordedBids(ledger);
         for (int number = 1; number <= typed.size(); number++) {
             String line = typed.get(number - 1);
             try {
                 if (!line.matches("[\\s,;]*") && (number > 1 || line.matches(".*\\d.*"))) {
-                    offers.add(offer(number, line, ledger, sale, notation));
+                    offers.add(offer(number, line, ledger, recorded, sale, notation));
                 }
             } catch (IllegalArgumentException e) {
                 lines.add(mistake(number, e.getMessage()));
             }
         }
-        Map<String, Offer> best = new HashMap<>();
-        offers.forEach(offer -> best.merge(offer.row.lot(), offer, (old, next) -> next.cents > old.cents ? next : old));
-        offers.forEach(offer -> lines.add(judge(offer, best.get(offer.row.lot()), ledger, sale, notation)));
+        for (List<Offer> ofLot : offers.stream().collect(Collectors.groupingBy(offer -> offer.row.lot())).values()) {
+            Offer best = best(ofLot, ledger);
+            ofLot.forEach(offer -> lines.add(judge(offer, best, ledger, sale, notation)));
+        }
         lines.sort(Comparator.comparingInt(Line::number));
         return new PaperBids(lines);
+    }
+
+    /** Returns the highest of a lot's lines that compete, or null if it has no new bid. */
+    private static Offer best(List<Offer> ofLot, Ledger ledger) {
+        if (ofLot.stream().allMatch(offer -> offer.isRecorded || offer.isBelowStart())) {
+            return null;
+        }
+        List<SecondChances.Offer> ranking = ofLot.stream().anyMatch(Offer::isRecorded)
+                ? SecondChances.of(ledger, ofLot.get(0).row, List.of()).ranking()
+                : List.of();
+        return ofLot.stream()
+                .filter(offer -> !offer.isRecorded || ranking.stream().anyMatch(bid -> bid.cents() == offer.cents && bid.bidder().paddle() == offer.paddle))
+                .reduce((old, next) -> next.cents > old.cents || next.cents == old.cents && next.isRecorded && !old.isRecorded ? next : old)
+                .orElseThrow();
     }
 
     private static Line mistake(int number, String message) {
         return new Line(number, Effect.MISTAKE, "line " + number + ": " + message, List.of(), null);
     }
 
-    private static Offer offer(int number, String line, Ledger ledger, SaleInfo sale, AmountNotation notation) {
+    private static Offer offer(int number, String line, Ledger ledger, RecordedBids recorded, SaleInfo sale, AmountNotation notation) {
         Matcher parts = LINE.matcher(line);
         if (!parts.matches()) {
             throw new IllegalArgumentException("give the lot, the paddle and the amount, such as '12 17 130'");
@@ -110,55 +140,66 @@ public record PaperBids(List<Line> lines) {
             throw new IllegalArgumentException(
                     "lot " + lot.lot() + " has a fixed price; add it to the guest's bill at the checkout");
         }
-        if (lot.isOpen() || lot.phase() == LotPhase.WITHDRAWN) {
-            throw new IllegalArgumentException("lot " + lot.lot()
-                    + (lot.isOpen()
-                            ? " is still open; let the clerk enter this bid"
-                            : " was withdrawn; remove the line"));
-        }
         ResultRow row = ledger.row(sale.saleId(), lot.lot());
         int paddle = Integer.parseInt(parts.group(2));
-        if (row.status() == ResultRow.Status.VOIDED) {
-            throw new IllegalArgumentException(
-                    "the sale of lot " + lot.lot() + " was voided; correct that lot by itself");
-        }
         String amount = parts.group(5);
         boolean isQuoted = !parts.group(4).isEmpty();
         if (!isQuoted && (TWO_AMOUNTS.matcher(amount).find() || parts.group(3).contains(",") && amount.contains(","))) {
             throw new IllegalArgumentException("'" + amount + "' may be two amounts; give one, such as 1250 or 12.50");
         }
         long cents = notation.parse(amount, row.currency());
-        return new Offer(
-                number,
-                row,
-                lot,
-                paddle,
-                cents,
-                ledger.changes().correct(row.saleId(), row.lot(), paddle, null, cents));
+        Offer offer = new Offer(number, row, lot, paddle, cents, recorded.contains(row, paddle, cents));
+        if (!offer.isRecorded) {
+            requireClosed(offer);
+            offer.correction(ledger); // The ledger may have an objection of its own.
+        }
+        return offer;
+    }
+
+    private static void requireClosed(Offer offer) {
+        LotInfo lot = offer.lot;
+        if (lot.isOpen() || lot.phase() == LotPhase.WITHDRAWN) {
+            throw new IllegalArgumentException("lot " + lot.lot()
+                    + (lot.isOpen() ? " is still open; let the clerk enter this bid" : " was withdrawn; remove the line"));
+        }
+        if (offer.row.status() == ResultRow.Status.VOIDED) {
+            throw new IllegalArgumentException(
+                    "the sale of lot " + lot.lot() + " was voided; correct that lot by itself");
+        }
+    }
+
+    private static Line repeated(Offer offer, Ledger ledger, AmountNotation notation) {
+        boolean isHigher = !offer.row.isSold() || offer.cents > offer.row.priceCents();
+        return new Line(
+                offer.number,
+                Effect.REPEATED,
+                offer.words(ledger, notation) + " was entered before, and changes nothing"
+                        + (isHigher ? "; if it should win, correct that lot by itself" : ""),
+                List.of(),
+                null);
     }
 
     private static Line judge(Offer offer, Offer best, Ledger ledger, SaleInfo sale, AmountNotation notation) {
         ResultRow row = offer.row;
         String loss = "";
         if (row.isSold() && row.priceCents() >= offer.cents) {
-            loss = "does not beat " + notation.billed(row.priceCents(), row.currency()) + " by "
-                    + row.buyer().label();
+            loss = "does not beat " + notation.billed(row.priceCents(), row.currency()) + " by " + row.buyer().label();
+        } else if (offer.isBelowStart()) {
+            loss = "is below the start price of " + notation.billed(offer.lot.priceCents(), row.currency());
         } else if (best != offer) {
-            loss = "does not beat line " + best.number;
+            loss = best == null ? "is not new" : "does not beat line " + best.number;
         } else if (!row.isSold() && offer.lot.priceCents() > offer.cents) {
-            loss = "is below " + (offer.lot.bids() == 0 ? "the start price" : "the highest bid") + " of "
-                    + notation.billed(offer.lot.priceCents(), row.currency());
+            loss = "is below the highest bid of " + notation.billed(offer.lot.priceCents(), row.currency());
         }
+        if (offer.isRecorded && !loss.isEmpty()) {
+            return repeated(offer, ledger, notation);
+        }
+        Change.Correction change = offer.correction(ledger);
         if (!loss.isEmpty()) {
-            boolean isBelowStart = offer.lot.bids() == 0 && offer.cents < offer.lot.priceCents();
-            return new Line(
-                    offer.number,
-                    Effect.LOSES,
-                    offer.words(ledger, notation) + " " + loss,
-                    List.of(),
-                    isBelowStart ? null : asBid(offer.change).orElseThrow());
+            Change bid = offer.isBelowStart() ? null : RecordedBids.asBid(change).orElseThrow();
+            return new Line(offer.number, Effect.LOSES, offer.words(ledger, notation) + " " + loss, List.of(), bid);
         }
-        List<String> doubts = new ArrayList<>(CorrectionDoubts.before(ledger, row, offer.change, notation));
+        List<String> doubts = new ArrayList<>(CorrectionDoubts.before(ledger, row, change, notation));
         aboutTheWinner(offer, ledger, sale).ifPresent(doubts::add);
         if (!row.isSold()
                 && offer.cents >= CorrectionDoubts.EXTRA_ZERO * offer.lot.priceCents()
@@ -173,7 +214,7 @@ public record PaperBids(List<Line> lines) {
         }
         String instead = row.isSold() ? " instead of " + row.buyer().label() : "";
         return new Line(
-                offer.number, Effect.WINS, offer.words(ledger, notation) + " wins" + instead, doubts, offer.change);
+                offer.number, Effect.WINS, offer.words(ledger, notation) + " wins" + instead, doubts, change);
     }
 
     /**
@@ -226,7 +267,7 @@ public record PaperBids(List<Line> lines) {
                         ledger.entries().stream()
                                 .filter(entry -> !ledger.isReversed(entry.number()))
                                 .map(LedgerEntry::change))
-                .flatMap(change -> asBid(change).stream())
+                .flatMap(change -> RecordedBids.asBid(change).stream())
                 .map(PaperBids::identity)
                 .collect(Collectors.toCollection(HashSet::new));
         List<Change> added = new ArrayList<>();
@@ -241,12 +282,5 @@ public record PaperBids(List<Line> lines) {
     /** Leaves out the bidder's name, which may have changed since a sheet was first entered. */
     private static List<Object> identity(Change.PaperBid bid) {
         return List.of(bid.hammer(), bid.bidder().paddle(), bid.cents());
-    }
-
-    private static Optional<Change.PaperBid> asBid(Change change) {
-        if (change instanceof Change.Correction it && it.buyer() != null && it.priceCents() != null) {
-            return Optional.of(new Change.PaperBid(it.hammer(), it.buyer(), it.priceCents()));
-        }
-        return change instanceof Change.PaperBid bid ? Optional.of(bid) : Optional.empty();
     }
 }

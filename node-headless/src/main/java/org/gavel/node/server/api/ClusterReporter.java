@@ -1,5 +1,6 @@
 package org.gavel.node.server.api;
 
+import java.util.Objects;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import java.util.ArrayList;
@@ -109,7 +110,7 @@ final class ClusterReporter {
                 current.auctionManager().catalogueStatus().orElse(null),
                 quorums(),
                 doubt(),
-                current.ring().state().founded() ? null : context.settings().founders()));
+                current.ring().state().founded() ? null : context.settings().founders(), current.ring().state().directory().limitWarning().orElse(null)));
     }
 
     private NodeInfo describe(NodeRef member, String name, boolean isMissing) {
@@ -388,12 +389,14 @@ final class ClusterReporter {
     private AuctionInfo pausedInfo(
             DirectoryEntry auction, NodeRef auctioneer, List<String> followers, ReplicaReports.Pause pause) {
         GroupAccount account = pause.account();
-        Message.CopyReport report = pause.best();
+        Message.CopyReport report = pause.bids().committed();
+        SaleTerms sale = auction.assignment().item().sale();
+        String currency = sale != null ? sale.currency() : Objects.requireNonNullElse(auction.assignment().currency(), "");
         AuctionInfo.Copies copies = new AuctionInfo.Copies(
                 account.present().size(),
                 pause.voters(),
                 names(pause.missing()),
-                account.state() == GroupState.UNKNOWN);
+                account.state() == GroupState.UNKNOWN, pause.bids().unconfirmed(currency));
         return new AuctionInfo(
                 auction.auctionId(),
                 auction.assignment().group(),
@@ -406,8 +409,7 @@ final class ClusterReporter {
                 report.leaderName().isEmpty() ? null : report.leaderName(),
                 report.bids(),
                 report.leftMs(),
-                AccountWords.notice(account),
-                copies);
+                AccountWords.notice(account), copies, null, null, null, report.leader().isNobody() ? null : report.leader().toString());
     }
 
     private List<String> followers(DirectoryEntry auction, NodeRef auctioneer) {

@@ -46,10 +46,9 @@ public final class ReplicaReports {
     /**
      * An auction that lacks a quorum.
      *
-     * @param best the report of the replica with the most bids
      * @param missing the nodes of the voters that do not count
      */
-    record Pause(GroupAccount account, Message.CopyReport best, int voters, List<NodeRef> missing) {}
+    record Pause(GroupAccount account, KnownBids bids, int voters, List<NodeRef> missing) {}
 
     private final NodeContext context;
     private final CurrentRing current;
@@ -172,8 +171,7 @@ public final class ReplicaReports {
                         0,
                         report.from,
                         List.of(),
-                        report.content.priceCents(),
-                        Uid.NOBODY,
+                        report.content.priceCents(), report.content.leader(),
                         report.content.leaderName(),
                         report.content.bids(),
                         report.content.leftMs(),
@@ -220,15 +218,9 @@ public final class ReplicaReports {
                         .limit(1))
                 .map(Replicas.Row::node)
                 .toList();
-        return known.stream()
-                .map(Received::content)
-                .max(Comparator.comparingLong(Message.CopyReport::bids))
-                .filter(best -> account.lacksQuorum())
-                .map(best -> new Pause(
-                        account,
-                        best,
-                        heard.isEmpty() ? votersOf(auction) : account.voters().size(),
-                        missing));
+        KnownBids bids = KnownBids.of(known.stream().map(Received::content).toList());
+        int voters = heard.isEmpty() ? votersOf(auction) : account.voters().size();
+        return account.lacksQuorum() ? Optional.of(new Pause(account, bids, voters, missing)) : Optional.empty();
     }
 
     /** This spares the merge during an ordinary failover, in which every client asks. */

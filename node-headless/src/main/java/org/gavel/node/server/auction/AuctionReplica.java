@@ -1,5 +1,6 @@
 package org.gavel.node.server.auction;
 
+import org.gavel.protocol.wire.LogTail;
 import java.util.function.Consumer;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.Configuration;
@@ -80,18 +81,20 @@ final class AuctionReplica {
         return machine.state();
     }
 
-    /**
-     * Returns the state after all entries of the log, committed or not. A node that restarts alone cannot know whether
-     * its last entries are committed, and those are the bids that people ask about.
-     */
+    /** Returns the state after all entries of the log, committed or not. Nobody may be shown its price or leader. */
     AuctionState stateWithUncommitted() {
-
         return preview.after(log.committedIndex(), log.lastIndex(), log::entry, outcome -> {});
     }
 
     /** Does the same, and passes the outcome of each uncommitted entry to the consumer. */
     AuctionState stateWithUncommitted(Consumer<byte[]> outcomes) {
         return new StatePreview(machine).after(log.committedIndex(), log.lastIndex(), log::entry, outcomes);
+    }
+
+    /** Returns the bids that may or may not be committed, which after a restart can be all of them. */
+    LogTail tail() {
+        stateWithUncommitted();
+        return preview.tail(log.committedIndex(), log.lastEpoch(), log.lastIndex());
     }
 
     boolean isOver() {

@@ -1,5 +1,6 @@
 package org.gavel.node.server.auction;
 
+import org.gavel.protocol.wire.LogTail;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -67,10 +68,13 @@ public final class ReplicaReporter {
         return isWaiting() && group(isReachable).lacksQuorum();
     }
 
-    /** A waiting replica includes its uncommitted bids, because they may have been accepted. */
+    /** The price, the leader and the bids are committed. A waiting replica adds the further bids that it has stored. */
     public Message.CopyReport message(Predicate<NodeRef> isReachable) {
-        AuctionState state = isWaiting() && !replica.isOver() ? replica.stateWithUncommitted() : replica.state();
+        AuctionState state = replica.state();
         Standing standing = state.standing();
+        boolean isPaused = isWaiting() && !replica.isOver();
+        // A stored bid may have extended the auction, so the committed end can be in the past.
+        long endsAtMs = (isPaused && state.terms() != null ? replica.stateWithUncommitted() : state).standing().endsAtMs();
         long timeMs = Math.max(replica.clock().nowMs(), replica.log().lastTimeMs());
         return new Message.CopyReport(
                 replica.auctionId(),
@@ -78,8 +82,8 @@ public final class ReplicaReporter {
                 standing.priceCents(),
                 standing.leaderName(),
                 standing.bids(),
-                Math.max(0, standing.endsAtMs() - timeMs),
-                replica.isOver() ? SaleRecord.without(state.resultJson()) : "");
+                Math.max(0, endsAtMs - timeMs),
+                replica.isOver() ? SaleRecord.without(state.resultJson()) : "", standing.leader(), isPaused ? replica.tail() : LogTail.upTo(replica.log().committedIndex()));
     }
 
     /** Tells the clients of a paused auctioneer why it waits, and what helps. */

@@ -1,5 +1,6 @@
 package org.gavel.node.server.auction;
 
+import org.gavel.protocol.wire.LogTail;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.Item;
@@ -19,6 +20,8 @@ final class ReplicaSummaries {
                 lastBid[0] = Outcome.of(outcome);
             }
         });
+        LogTail.Bid stored = replica.tail().lastBid();
+        boolean mayRevealMaximum = stored != null && stored.amountCents() == 0;
         for (long index = log.committedIndex(); lastBid[0] == null && index >= log.firstIndex(); index--) {
             if (isAcceptedBid(log.outcome(index))) {
                 lastBid[0] = Outcome.of(log.outcome(index));
@@ -32,7 +35,7 @@ final class ReplicaSummaries {
                 log.lastEpoch(),
                 log.lastIndex(),
                 state.standing().bids(),
-                lastBid[0] == null || state.history().hasStruck(lastBid[0].lot(), SurvivingReplica.centsOf(lastBid[0]))
+                lastBid[0] == null || mayRevealMaximum || state.history().hasStruck(lastBid[0].lot(), SurvivingReplica.centsOf(lastBid[0]))
                         ? null
                         : lastBid[0].json(),
                 item.sale() == null ? "" : item.sale().currency());

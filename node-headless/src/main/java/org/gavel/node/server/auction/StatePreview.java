@@ -1,5 +1,11 @@
 package org.gavel.node.server.auction;
 
+import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.LogTail;
+import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.gavel.node.server.state.AuctionMachine;
@@ -8,11 +14,17 @@ import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * Applies uncommitted entries to a copy of an auction's state. Every query of a paused auction needs the result, so the
- * copy is kept for as long as the log only grows.
+ * Applies uncommitted entries to a copy of an auction's state, to learn which of them are bids. Every query of a paused
+ * auction needs the result, so the copy is kept for as long as the log only grows.
  */
 final class StatePreview {
     private final AuctionMachine committed;
+
+    /** The indexes of the uncommitted entries that would place a bid or buy something. */
+    private final Deque<Long> bids = new ArrayDeque<>();
+
+    private Outcome lastBid;
+
     private AuctionMachine ahead;
     /** The last entry that the copy has applied. Its checksum covers all earlier ones. */
     private LogEntry applied;
@@ -32,16 +44,38 @@ final class StatePreview {
                 && applied.index() <= lastIndex
                 && log.apply(applied.index()).checksum() == applied.checksum();
         if (!continues) {
+            clear();
             ahead = copy();
+        }
+        while (!bids.isEmpty() && bids.getFirst() <= committedIndex) {
+            bids.removeFirst();
         }
         for (long index = (continues ? applied.index() : committedIndex) + 1; index <= lastIndex; index++) {
             applied = log.apply(index);
-            outcomes.accept(ahead.apply(applied));
+            byte[] json = ahead.apply(applied);
+            outcomes.accept(json);
+            Outcome outcome = Outcome.of(json);
+            if (outcome.isAccepted() && (outcome.isBid() || outcome.purchased() > 0)) {
+                bids.addLast(index);
+                lastBid = outcome;
+            }
         }
         return ahead.state();
     }
 
+    /** Describes the entries that {@link #after} has just applied. */
+    LogTail tail(long committedIndex, long lastEpoch, long lastIndex) {
+        List<Long> latest = bids.stream().skip(Math.max(0, bids.size() - LogTail.INDEXES_MAX)).toList();
+        return new LogTail(committedIndex, lastEpoch, lastIndex, bids.size(), latest, bids.isEmpty() ? null : last());
+    }
+
+    private LogTail.Bid last() {
+        long cents = ahead.state().history().typedCents(lastBid.lot(), bids.getLast()).orElse(0);
+        return new LogTail.Bid(Uid.parseHex(lastBid.by()), lastBid.name(), lastBid.lot(), cents);
+    }
+
     void clear() {
+        bids.clear();
         ahead = null;
         applied = null;
     }

@@ -15,6 +15,8 @@ public enum ReplyCode {
     NO_SUCH_AUCTION(RefusalCode.NO_SUCH_AUCTION.word()),
     /** The same, because the item is unknown. */
     NO_SUCH_ITEM(RefusalCode.NO_SUCH_ITEM.word()),
+    /** The same, because the ring can keep no more results. */
+    LIMIT_REACHED(RefusalCode.LIMIT_REACHED.word()),
     /** This node cannot answer as the manager at the moment, so the client should ask again. */
     NOT_MANAGER("not-inm"),
     /** A member tells a searching client that it knows no manager, so that the client waits for the election. */
@@ -40,6 +42,7 @@ public enum ReplyCode {
             case NO_IDLE_NODES -> NO_IDLE_NODES;
             case NO_SUCH_AUCTION -> NO_SUCH_AUCTION;
             case NO_SUCH_ITEM -> NO_SUCH_ITEM;
+case LIMIT_REACHED -> LIMIT_REACHED;
             case OTHER -> REFUSED;
         };
     }

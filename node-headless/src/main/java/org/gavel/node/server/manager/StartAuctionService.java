@@ -236,7 +236,8 @@ public final class StartAuctionService {
         if (refusal == null) {
             return claim(start);
         }
-        RefusalCode code = objection == null && lacksOnlyNodes(start) ? RefusalCode.NO_IDLE_NODES : RefusalCode.OTHER;
+        boolean isAtLimit = state().directory().limitRefusal(start).filter(refusal::equals).isPresent();
+        RefusalCode code = isAtLimit ? RefusalCode.LIMIT_REACHED : objection == null && lacksOnlyNodes(start) ? RefusalCode.NO_IDLE_NODES : RefusalCode.OTHER;
         return ring.group().propose(new ClusterCommand.Refuse(start.requestId(), refusal, code).toBytes(), 0) >= 0;
     }
 

@@ -171,7 +171,6 @@ final class LotTable {
                         ? new LotView.FixedPrice(
                                 lot.fixedPrice().priceCents(),
                                 lot.fixedPrice().sold(),
-                                lot.fixedPrice().left())
-                        : null);
+                                lot.fixedPrice().left()) : null, lot.bidsAtLeast());
     }
 }

@@ -37,6 +37,7 @@ public record LotView(String lot, Text text, Status status, Correction correctio
      * @param buyNowCents null unless buy now is on offer
      * @param confirmAboveCents a bid above this amount is probably a slip; 0 while the lot is not open
      * @param fixedPrice null unless many can buy the lot
+     * @param bidsAtLeast true if the lot may have more bids than it counts, and otherwise null
      */
     public record Status(
             String state,
@@ -51,7 +52,7 @@ public record LotView(String lot, Text text, Status status, Correction correctio
             Boolean reserveMet,
             String leaderName,
             Long buyNowCents,
-            FixedPrice fixedPrice) {}
+            FixedPrice fixedPrice, Boolean bidsAtLeast) {}
 
     /**
      * The offer of a lot that many can buy, without its buyers.

@@ -63,12 +63,8 @@ export class LotRows {
     setAttribute(row.time, "class", `${leftMs < Infinity ? "clock" : ""} ${isEndingSoon(sales, lot) ? "soon" : ""}`);
     setAttribute(row.item, "class", isOver(lot) ? "over" : lot.state === "open" ? lot.sale.way : "");
     const noBids = lot.state === "waiting" ? t("startPrice") : isOver(lot) ? t("list.noBids") : t("state.noBids");
-    renderBadge(
-      row.badge,
-      this.#page,
-      lot,
-      lot.fixedPrice ? stock(lot) || t("item.fixedPrice") : lot.bids ? t("item.bids", { count: lot.bids }) : noBids,
-    );
+    const bids = lot.bids ? (lot.bidsAtLeast ? "≥ " : "") + t("item.bids", { count: lot.bids }) : noBids;
+    renderBadge(row.badge, this.#page, lot, lot.fixedPrice ? stock(lot) || t("item.fixedPrice") : bids);
     return row.item;
   }
 }

@@ -66,6 +66,7 @@
  * @property {number} priceCents
  * @property {number} minimumCents
  * @property {number} bids
+ * @property {boolean} [bidsAtLeast]
  * @property {string} [leaderName]
  * @property {number} [paddle]
  * @property {number} [calls]

@@ -1,5 +1,6 @@
 package org.gavel.node.catalogue.postgres;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
@@ -318,5 +319,18 @@ class PostgresStoreTest {
         } finally {
             System.clearProperty("org.postgresql.pgpassfile");
         }
+    }
+
+@ParameterizedTest
+    @CsvSource({"off, on", "local, on", "remote_apply, remote_apply"})
+    void shouldWaitForASynchronousStandbyWhateverTheServersDefault(String usual, String used) throws Exception {
+        postgres.execute("ALTER TABLE gavel_items ADD COLUMN mode text DEFAULT current_setting('synchronous_commit')");
+        DatabaseUrl url = new DatabaseUrl(postgres.url() + "&options=-c%20synchronous_commit=" + usual);
+
+        try (PostgresStore lax = new PostgresStore(new PostgresConnector(url, TemporaryPostgres.PASSWORD))) {
+            lax.add(LAMP, "");
+        }
+
+        assertThat(postgres.rows("SELECT mode FROM gavel_items")).containsExactly(used);
     }
 }

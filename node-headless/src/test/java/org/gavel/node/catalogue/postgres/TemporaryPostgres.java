@@ -49,9 +49,7 @@ public final class TemporaryPostgres implements AutoCloseable {
 
     /** Creates and starts a server without Gavel's tables. The test is skipped if PostgreSQL is not installed. */
     public static TemporaryPostgres start() throws IOException {
-        Optional<Path> programs = findPrograms();
-        assumeTrue(programs.isPresent(), "PostgreSQL is not installed in " + DEBIAN_VERSIONS);
-        TemporaryPostgres server = new TemporaryPostgres(programs.get());
+        TemporaryPostgres server = new TemporaryPostgres(programsOrSkip());
         Runtime.getRuntime().addShutdownHook(server.cleanUp);
         server.run(
                 "initdb",
@@ -64,6 +62,13 @@ public final class TemporaryPostgres implements AutoCloseable {
                 "--no-sync");
         server.restart();
         return server;
+    }
+
+    /** Returns the folder of PostgreSQL's programs, and skips the test if there is none. */
+    public static Path programsOrSkip() throws IOException {
+        Optional<Path> programs = findPrograms();
+        assumeTrue(programs.isPresent(), "PostgreSQL is not installed in " + DEBIAN_VERSIONS);
+        return programs.get();
     }
 
     private static Optional<Path> findPrograms() throws IOException {

@@ -1,5 +1,7 @@
 package org.gavel.node.cli.item;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -258,5 +260,19 @@ class ItemCommandsTest {
                         "skipped: row x",
                         "skipped: 2 more; 'catalogue check' shows the invalid rows",
                         "a conflict");
+    }
+
+@ParameterizedTest
+    @CsvSource({"kr_50, 5_SEK", "50_DKK, kr._5", "$50, 5_USD", "50_dollars, $5", "Fr._50, 5_CHF", "50_zł, 5_PLN"})
+    void shouldTakeASignAndACodeOfOneCurrency(String startPrice, String increment) {
+        succeed("item add Bowl --start-price " + startPrice + " --increment " + increment);
+
+        assertThat(list("--search bowl").items()).singleElement().matches(item -> item.incrementCents() == 5_00);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kr_50, €5", "$50, 5_EUR", "50_SEK, 5_NOK", "£50, $5"})
+    void shouldRefusePricesThatCannotBeInOneCurrency(String startPrice, String increment) {
+        assertThat(fail(2, "item add Bowl --start-price " + startPrice + " --increment " + increment)).contains("use one currency");
     }
 }

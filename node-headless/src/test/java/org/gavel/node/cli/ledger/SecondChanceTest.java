@@ -210,4 +210,64 @@ class SecondChanceTest {
 
         assertSells("--next-bidder", "12 for 50");
     }
+
+@Test
+    void shouldNotEnterAPaperBidAgainAfterItsBidderHasBackedOut() throws IOException {
+        closeAfter("41 90", "42 210");
+        desk.run("clerk fair-1 #2 41 20");
+        desk.run("clerk fair-1 close 2");
+        enterPaper("1 46 260");
+        assertSells("--runner-up", "42 for 210");
+
+        enterPaper("1 46 260\n2 47 30");
+
+        assertThat(desk.run("results")).contains("paddle 42", "paddle 47").doesNotContain("paddle 46");
+        assertThat(desk.run("correct fair-1 --paper @paper.txt"))
+                .contains("260.00 by paddle 46 was entered before, and changes nothing; if it should win");
+    }
+
+    @Test
+    void shouldTakeAFileAgainAfterALotOfItWasVoidedOrPutUpAgain() throws IOException {
+        closeAfter("42 210");
+        enterPaper("1 46 260");
+        desk.run("correct fair-1/1 --void");
+        enterPaper("1 46 260");
+        desk.run("correct fair-1/1 --again");
+        enterPaper("1 46 260");
+        closeAfter("41 20");
+        enterPaper("1 46 260");
+
+        assertThat(desk.run("ledger")).hasLineCount(2);
+    }
+
+    @Test
+    void shouldLetALosingLineWinOnceAMistypedOneIsReversedAndReplaced() throws IOException {
+        closeAfter("42 210");
+        enterPaper("1 46 2200\n1 47 240");
+        desk.run("ledger --reverse 1");
+
+        enterPaper("1 46 220\n1 47 240");
+
+        assertThat(desk.run("results")).contains("paddle 47", "240.00").doesNotContain("paddle 46");
+        assertSells("--runner-up", "46 for 220");
+    }
+
+    @Test
+    void shouldGoOnToTheRunnerUpAfterAPassedLotWasSoldToItsHighBidder() {
+        desk.run("clerk fair-1 #3 41 40");
+        desk.run("clerk fair-1 #3 42 70");
+        desk.run("clerk fair-1 close all");
+        desk.run("correct fair-1/3 --paddle 42 --price 70");
+
+        assertThat(desk.run("correct fair-1/3 --runner-up")).contains("sold to paddle 41 for 40.00");
+        assertThat(desk.run("correct fair-1/3 --runner-up")).contains("sold to paddle 41 for 40.00");
+    }
+
+    @Test
+    void shouldGoOnAfterASaleByHandToTheRunnerUp() {
+        closeAfter("11 20", "12 50", "13 100");
+        desk.run("correct fair-1/1 --paddle 12 --price 50");
+
+        assertSells("--runner-up", "11 for 20");
+    }
 }

@@ -107,7 +107,8 @@ class ResultLimitsTest {
         ring.items().available().stream().limit(LIMITS.billedMax()).forEach(item -> run(claim(item.id()), true));
         DirectoryCommand.Claim next = claim("mirror");
 
-        assertThat(ring.directory().startRefusal(next.start())).get().asString().contains("limit of 4", "new event");
+        assertThat(ring.directory().startRefusal(next.start())).get().asString().contains("limit of 4", "event create");
+assertThat(ring.directory().limitWarning()).get().asString().contains("holds 4 of at most 4");
         assertThat(lab.say(next).accepted()).isFalse();
         assertThat(ring.directory().auctions()).hasSize(LIMITS.billedMax());
     }

@@ -1,5 +1,8 @@
 package org.gavel.node.server.state;
 
+import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.auction.BidKind;
+import java.util.SplittableRandom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -238,5 +241,43 @@ class TakingBidsBackTest {
 
         assertThat(standingBids()).containsExactly("11 at 30", "12 at 50");
         assertThat(lot().phase()).isEqualTo(LotPhase.WITHDRAWN);
+    }
+
+@ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldHideTheStruckBidOfAMaximumThatWasOneStepAboveARivals(boolean byUndo) {
+        sale.maximum(11, 220);
+        sale.maximum(47, 900);
+
+        sale.say(byUndo ? UNDO : SaleWord.removeBids(47, ""));
+
+        assertThat(sale.lead()).isEqualTo("11 at 30");
+        assertThat(sale.page("1", 100, false).lines()).isNotEmpty().allMatch(line -> line.amountCents() <= 30_00);
+        assertThat(sale.firstLot().lines()).anyMatch(line -> line.struck() && line.amountCents() == 225_00);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void shouldSayAtLeastIfARemovalCannotReplayAllCommands(int seed) throws MalformedException {
+        SaleOnPaper withoutJoker = new SaleOnPaper(2, RuleSet.CURRENT);
+        SplittableRandom random = new SplittableRandom(seed);
+        for (int i = 0; i < 5_000; i++) {
+            int paddle = 11 + random.nextInt(6);
+            long cents = lot().standing().minimumCents() + 5_00L * random.nextInt(6);
+            SaleWord command = SaleWord.bid(random.nextBoolean() ? BidKind.BID : BidKind.MAXIMUM, "1", cents, paddle);
+            if (sale.say(command).accepted() && paddle != 16) {
+                withoutJoker.say(command);
+            }
+        }
+        assertThat(lot().isCountPartial()).isFalse();
+
+        sale.say(SaleWord.removeBids(16, ""));
+        sale.machine.restore(sale.machine.snapshot());
+
+        assertThat(sale.lead()).isEqualTo(withoutJoker.lead());
+        assertThat(lot().standing().bids())
+                .isBetween(1L, withoutJoker.machine.state().lot("1").orElseThrow().standing().bids());
+        sale.bid(11, 900_000);
+        assertThat(LotInfo.of(lot(), 11, null, sale.machine.state().terms().item().sale(), Uid.NOBODY).bidsAtLeast()).isTrue();
     }
 }

@@ -39,9 +39,6 @@ public final class PaddleReservations {
     private final ServerCalls calls;
     private final Function<String, CompletableFuture<SaleInfo>> sales;
 
-    /** The paddles that the ring has reserved or allotted, of which there are at most {@link SaleWord#PADDLE_MAX}. */
-    private final Set<Integer> confirmed = new HashSet<>();
-
     private final Queue<Held> held = new ArrayDeque<>();
 
     public PaddleReservations(ServerCalls calls, Function<String, CompletableFuture<SaleInfo>> sales) {
@@ -49,15 +46,19 @@ public final class PaddleReservations {
         this.sales = sales;
     }
 
-    /** Sends a command after those before it, once no check-in can get its paddles. */
+    /**
+     * Sends a command after those before it, once no check-in can get its paddles.
+     *
+     * @param confirmed the paddles that the sale's own ring has reserved or allotted, to which this method adds
+     */
     public CompletableFuture<BidResult> before(
-            String saleId, SaleWord command, Supplier<CompletableFuture<BidResult>> send) {
-        List<Integer> paddles = newPaddles(command);
+            String saleId, Set<Integer> confirmed, SaleWord command, Supplier<CompletableFuture<BidResult>> send) {
+        List<Integer> paddles = newPaddles(command, confirmed);
         if (paddles.isEmpty() && held.isEmpty()) {
             return send.get();
         }
         Held waiting = new Held(
-                paddles.isEmpty() ? CompletableFuture.completedFuture(null) : clear(saleId, paddles),
+                paddles.isEmpty() ? CompletableFuture.completedFuture(null) : clear(saleId, paddles, confirmed),
                 send,
                 new CompletableFuture<>());
         held.add(waiting);
@@ -65,7 +66,7 @@ public final class PaddleReservations {
         return waiting.answer();
     }
 
-    private List<Integer> newPaddles(SaleWord command) {
+    private static List<Integer> newPaddles(SaleWord command, Set<Integer> confirmed) {
         IntStream used = command.bidKind() != null || command.action() == SaleAction.PADDLE
                 ? IntStream.of(command.paddle())
                 : command.lots().stream().flatMapToInt(lot -> Sellers.paddle(lot.seller()).stream());
@@ -77,7 +78,7 @@ public final class PaddleReservations {
     }
 
     /** Asks the ring and the sale at once, because the answer of either may be enough. */
-    private CompletableFuture<Void> clear(String saleId, List<Integer> paddles) {
+    private CompletableFuture<Void> clear(String saleId, List<Integer> paddles, Set<Integer> confirmed) {
         CompletableFuture<Void> cleared = new CompletableFuture<>();
         CompletableFuture<SaleInfo> asked = sales.apply(saleId).whenComplete((sale, failure) -> {
             if (failure == null && paddles.stream().allMatch(paddle -> has(sale, paddle))) {

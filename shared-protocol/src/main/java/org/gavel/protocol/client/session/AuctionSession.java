@@ -1,5 +1,7 @@
 package org.gavel.protocol.client.session;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ObjLongConsumer;
@@ -55,6 +57,8 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
     /** Null until one was. */
     private NodeRef followedLast;
     private long endedAtMs;
+    /** A session ends with its auction, so a reservation does not outlive the ring that confirmed it. There are at most {@link SaleWord#PADDLE_MAX}. */
+    private final Set<Integer> reservedPaddles = new HashSet<>();
 
     public AuctionSession(ClientContext context, ServerCalls calls, String auctionId, ObjLongConsumer<AuctionSession> onGroup) {
         this.context = context;
@@ -448,5 +452,10 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
     private Outcome afterTheEnd() {
         return Outcome.tooLate((part.hasLeft() ? ReasonCode.AUCTION_LEFT : ReasonCode.AUCTION_OVER).with(auctionId),
                 audience.closing() == null ? Outcome.ABSENT : audience.closing().outcome().priceCents());
+    }
+
+    /** Returns the paddles that the ring has reserved for this session's commands, for {@code PaddleReservations} to add to. */
+    public Set<Integer> reservedPaddles() {
+        return reservedPaddles;
     }
 }

@@ -45,9 +45,11 @@ record JournalHeader(int format, long store, int checksum) {
      *   <li>The terms of each bid in a running sale's history, an {@code undo} for one guest's bid, losing paper bids,
      *       the ledger's paddles as reserved, results that are kept for their bills, and the currencies of items and
      *       single auctions
+     *   <li>Whether a correction is a second chance, lots with an incomplete count of bids, and the refusal code
+     *       {@code limit_reached}
      * </ol>
      */
-    static final int FORMAT = 19;
+    static final int FORMAT = 20;
 
     private static final int FIRST_REUSABLE_FORMAT = 15;
     private static final long MAGIC = 0x676176656C6C6F67L;

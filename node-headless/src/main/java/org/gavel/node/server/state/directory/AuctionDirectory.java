@@ -19,8 +19,6 @@ import org.gavel.protocol.ledger.Change;
  * It keeps every auction that a bill depends on, and says when it has no room for another.
  */
 final class AuctionDirectory {
-    private static final String REMEDY = "; save the results, and continue in a new event or cluster";
-
     private final ResultLimits limits;
     private final Map<String, DirectoryEntry> byId = new LinkedHashMap<>();
     private final Map<String, String> idByRequest = new HashMap<>();
@@ -44,11 +42,16 @@ final class AuctionDirectory {
 
     /** Returns why another auction, or another sale of many lots, cannot start. */
     Optional<String> refusal(boolean isSale) {
-        if (byId.size() >= limits.billedMax() && byId.values().stream().filter(entry -> !entry.freed() || isBilled(entry)).count() >= limits.billedMax()) {
-            return Optional.of("this cluster has reached its limit of " + limits.billedMax() + " auctions and sales with bills" + REMEDY);
-        }
-        return isSale && recordsChars() >= limits.recordsCharsMax()
-                ? Optional.of("this cluster has no room for the lots of another sale" + REMEDY) : Optional.empty();
+        return limits.refusal(byId.size() < limits.billedMax() ? 0 : billed(), isSale ? recordsChars() : 0, isSale);
+    }
+
+    /** Returns a warning if starts will soon be refused, or are already. */
+    Optional<String> limitWarning() {
+        return limits.warning(billed(), recordsChars());
+    }
+
+    private long billed() {
+        return byId.values().stream().filter(entry -> !entry.freed() || isBilled(entry)).count();
     }
 
     /** Returns why a ledger entry cannot be made: it would sell the item of an auction that was forgotten after the clerk had read it. */

@@ -114,7 +114,17 @@ public final class DirectoryState {
 
     /** Returns why this start would be refused however many nodes were idle. */
     public Optional<String> startRefusal(DirectoryCommand.Start start) {
-        return Optional.ofNullable(claims.itemRefusal(start)).or(() -> directory.refusal(start.sale() != null));
+        return Optional.ofNullable(claims.itemRefusal(start)).or(() -> limitRefusal(start));
+    }
+
+    /** Returns the refusal of this start if the ring can keep no more results. */
+    public Optional<String> limitRefusal(DirectoryCommand.Start start) {
+        return directory.refusal(start.sale() != null);
+    }
+
+    /** Returns a warning if the ring can keep few more results, or none. */
+    public Optional<String> limitWarning() {
+        return directory.limitWarning();
     }
 
     // ---------------------------------------------------------------- commands

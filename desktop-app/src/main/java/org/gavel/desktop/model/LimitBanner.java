@@ -1,0 +1,19 @@
+package org.gavel.desktop.model;
+
+import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.client.ClusterStatus;
+import java.util.Optional;
+
+/** Warns that the cluster will soon refuse to start auctions, because it can keep few more results. */
+final class LimitBanner {
+    private LimitBanner() {}
+
+    static Optional<Banner> of(Market market) {
+        return Optional.ofNullable(market.status())
+                .map(ClusterStatus::limitWarning)
+                .map(warning -> new Banner(
+                        Banner.Kind.WARNING,
+                        "There is little room left for results. Save them, and continue in a new event or cluster.",
+                        PlainText.line(warning)));
+    }
+}
