@@ -1,5 +1,6 @@
 package org.gavel.desktop.model;
 
+import org.gavel.desktop.feed.Market;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.client.ClusterStatus;
 import java.util.Optional;

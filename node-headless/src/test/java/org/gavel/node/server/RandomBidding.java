@@ -63,10 +63,12 @@ private AuctionState state;
                         LOTS.stream().map(this::anyTerms),
                         Stream.of(SaleLot.atFixedPrice(TICKETS, LotTexts.of("Ticket", ""), TICKET_CENTS, 5)))
                 .toList()));
-        say(SaleWord.begin());
-    }
+        // Some commands are accepted only now.
+play(evening.anyOf(List.of(SaleAction.REMOVE, SaleAction.TITLE, SaleAction.CURRENCY, SaleAction.EDIT, SaleAction.CLOSES)), LOTS.get(0));
+say(SaleWord.begin());
+}
 
-    private void findState() {
+ private void findState() {
         evening.cluster.await("an auctioneer", () -> evening.cluster.active(saleId) != null, LOT_MS);
         state = evening.cluster.group(evening.cluster.active(saleId), saleId).machine().state();
     }
@@ -158,7 +160,7 @@ private AuctionState state;
             case TITLE -> saying(SaleWord.title("Fête"));
             case CURRENCY -> saying(SaleWord.currency("€"));
             case CLERK -> saying(SaleWord.clerk());
-            case ADMIT -> saying(SaleWord.admit(new Uid(0xAD).toString()));
+            case ADMIT -> saying(SaleWord.admit(evening.anyOf(evening.phones).uid().toString()));
             case CLOSE_DESK, OPEN_DESK -> saying(SaleWord.closeDesk(), SaleWord.openDesk());
             case END -> evening.onceIn(4) ? this::finish : saying();
             case UNKNOWN -> saying(); // No client sends it.

@@ -36,6 +36,7 @@ class UnconfirmedBidsTest {
 
     private SimulatedCluster cluster;
     private Bidder reader;
+    private Running auctioneer;
 
     /** What a reader is shown of an auction. */
     private record Shown(long priceCents, String leader, long bids) {
@@ -55,6 +56,7 @@ class UnconfirmedBidsTest {
         cluster.sellLamp(6, 3_600_000, ada);
         assertThat(cluster.bid(ada, LAMP, 190_00).accepted()).isTrue();
         cluster.await("three complete replicas", () -> cluster.isWhole(LAMP), 10_000);
+auctioneer = cluster.active(LAMP);
         return ada;
     }
 
@@ -94,13 +96,28 @@ class UnconfirmedBidsTest {
 
     @Test
     void shouldNameTheLastStoredBidOfALoneNodeAfterAPowerCut() {
+        bidWithoutFollowers(BidKind.BID);
+        cluster.nodes.forEach(node -> node.host.powerOff());
+        cluster.run(60_000);
+        cluster.restartWithDisk(auctioneer);
+        cluster.run(12_000);
+
+        AuctionInfo lamp = status().auctions().get(0);
+
+        assertThat(Shown.of(lamp)).isEqualTo(new Shown(190_00, "Ada", 1));
+        assertThat(lamp.unconfirmedSentence("")).isEqualTo("1 more bid is stored but not confirmed: 200.00 by Prof.");
+    }
+
+    @Test
+    void shouldNameTheLastBidOfALoneFollowerAfterAPowerCut() {
         Bidder ada = begin(1);
         IntStream.range(20, 60).forEach(tens -> cluster.bid(ada, LAMP, tens * 10_00L));
-        Running lone = cluster.active(LAMP);
+        Running lone = cluster.followers(LAMP).get(0);
         cluster.nodes.forEach(node -> node.host.powerOff());
         cluster.run(60_000);
         cluster.restartWithDisk(lone);
         cluster.run(12_000);
+
         AuctionInfo lamp = status().auctions().get(0);
 
         assertThat(lamp.unconfirmedSentence("")).as("%s", lamp).contains("stored but not confirmed", "590.00 by Ada");
@@ -155,7 +172,7 @@ class UnconfirmedBidsTest {
 
     private void disturb(SplittableRandom random) {
         Running one = cluster.nodes.get(random.nextInt(cluster.nodes.size()));
-        Running auctioneer = Objects.requireNonNullElse(cluster.active(LAMP), one);
+        auctioneer = Objects.requireNonNullElse(cluster.active(LAMP), one);
         switch (random.nextInt(12)) {
             case 0 -> cluster.net.partition(List.of(auctioneer.host, one.host),
                     cluster.nodes.stream().filter(node -> node != auctioneer && node != one).map(node -> node.host).toList());

@@ -236,9 +236,8 @@ public final class StartAuctionService {
         if (refusal == null) {
             return claim(start);
         }
-        boolean isAtLimit = state().directory().limitRefusal(start).filter(refusal::equals).isPresent();
-        RefusalCode code = isAtLimit ? RefusalCode.LIMIT_REACHED : objection == null && lacksOnlyNodes(start) ? RefusalCode.NO_IDLE_NODES : RefusalCode.OTHER;
-        return ring.group().propose(new ClusterCommand.Refuse(start.requestId(), refusal, code).toBytes(), 0) >= 0;
+        RefusalCode code = objection == null && lacksOnlyNodes(start) ? RefusalCode.NO_IDLE_NODES : state().directory().refusalCode(start, refusal);
+return ring.group().propose(new ClusterCommand.Refuse(start.requestId(), refusal, code).toBytes(), 0) >= 0;
     }
 
     private boolean claim(DirectoryCommand.Start start) {

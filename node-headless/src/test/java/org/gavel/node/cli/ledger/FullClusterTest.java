@@ -64,9 +64,10 @@ class FullClusterTest {
         assertThat(warned).startsWith(false).endsWith(true, true).isSorted();
         SaleTerms terms = new SaleTerms(SaleWay.SILENT, 60_000, 0, 0, 0, "", Steps.USUAL);
         assertThat(catchThrowable(house().startSale(SaleRequest.of("more", "More", terms))::join).getCause())
-                .isInstanceOfSatisfying(RefusedException.class, refusal -> assertThat(refusal.code()).as(refusal.getMessage()).isEqualTo(RefusalCode.LIMIT_REACHED));
+                .isInstanceOfSatisfying(RefusedException.class, refusal -> assertThat(refusal.code()).isEqualTo(RefusalCode.LIMIT_REACHED));
         String refusal = desk.run(4, "sell @lots.csv --way silent --each 1h --name fair");
-        List<String> advice = COMMAND.matcher(refusal.substring(refusal.indexOf("no room"))).results().map(found -> found.group(1)).toList();
+        assertThat(house().ledger().join().gaps()).isEmpty();
+List<String> advice = COMMAND.matcher(refusal.substring(refusal.indexOf("no room"))).results().map(found -> found.group(1)).toList();
 
         desk.run(advice.get(0).replaceAll("(\\w+\\.\\w+)", "@$1"));
         assertThat(Files.readString(folder.resolve("bills.html"))).contains(warned.size() * 20 + ".00");

@@ -1,5 +1,6 @@
 package org.gavel.node.server.state;
 
+import org.gavel.protocol.client.RefusalCode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -110,6 +111,7 @@ class ResultLimitsTest {
         assertThat(ring.directory().startRefusal(next.start())).get().asString().contains("limit of 4", "event create");
 assertThat(ring.directory().limitWarning()).get().asString().contains("holds 4 of at most 4");
         assertThat(lab.say(next).accepted()).isFalse();
+assertThat(ring.refusalCodeOf(next.start().requestId())).isEqualTo(RefusalCode.LIMIT_REACHED);
         assertThat(ring.directory().auctions()).hasSize(LIMITS.billedMax());
     }
 

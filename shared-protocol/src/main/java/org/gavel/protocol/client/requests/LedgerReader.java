@@ -1,5 +1,7 @@
 package org.gavel.protocol.client.requests;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
@@ -42,6 +44,9 @@ public final class LedgerReader {
     private static final int LAG_ATTEMPTS = 40;
     /** A node without a manager is asked this often before its warning counts, because an election takes less time. */
     private static final int ELECTION_ATTEMPTS = 6;
+
+    /** The manager sends all finished sales over one link, on which those of a long season do not fit together. */
+    private static final int RECORDS_AT_ONCE = 3;
 
     private static final Gson GSON = new Gson();
 
@@ -170,16 +175,39 @@ public final class LedgerReader {
                 .sorted((a, b) -> Long.signum(a.group() - b.group())) // Groups are numbered in the order of starting.
                 .toList();
         known.keySet().retainAll(auctions.stream().map(AuctionInfo::group).toList());
-        List<CompletableFuture<Part>> parts = auctions.stream()
-                .map(auction -> part(auction, page.withoutLots().contains(auction.auctionId())))
-                .toList();
-        CompletableFuture<WebDirectory> web =
+        List<CompletableFuture<Part>> parts = parts(auctions, page);
+CompletableFuture<WebDirectory> web =
                 page.hasWebGuests() ? directory.readCurrent() : CompletableFuture.completedFuture(WebDirectory.EMPTY);
         return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
                 .thenCombine(
                         web.thenApply(this::checkedIn),
                         (nothing, guests) -> ledger(
                                 parts.stream().map(CompletableFuture::join).toList(), page, entries, guests));
+    }
+
+    /** Reads the finished sales a few at a time. After a failure the rest go together, so that timeouts do not add up. */
+    private List<CompletableFuture<Part>> parts(List<AuctionInfo> auctions, LedgerPage page) {
+        List<CompletableFuture<Part>> parts = new ArrayList<>();
+        Deque<CompletableFuture<Part>> records = new ArrayDeque<>();
+        CompletableFuture<Part> failed = new CompletableFuture<>();
+        for (AuctionInfo auction : auctions) {
+            boolean withoutLots = page.withoutLots().contains(auction.auctionId());
+            if (!auction.isSale() || !auction.status().isOver() || withoutLots) {
+                parts.add(part(auction, withoutLots));
+                continue;
+            }
+            CompletableFuture<Part> record = records.size() < RECORDS_AT_ONCE
+                    ? part(auction, false)
+                    : records.remove().applyToEither(failed, turn -> auction).thenCompose(next -> part(next, false));
+            records.add(record.thenApply(read -> {
+                if (read.gap() != null) {
+                    failed.complete(read);
+                }
+                return read;
+            }));
+            parts.add(record);
+        }
+        return parts;
     }
 
     private List<CheckedIn> checkedIn(WebDirectory web) {

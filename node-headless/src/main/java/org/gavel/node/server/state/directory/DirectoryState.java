@@ -1,5 +1,6 @@
 package org.gavel.node.server.state.directory;
 
+import org.gavel.protocol.client.RefusalCode;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Optional;
@@ -114,12 +115,12 @@ public final class DirectoryState {
 
     /** Returns why this start would be refused however many nodes were idle. */
     public Optional<String> startRefusal(DirectoryCommand.Start start) {
-        return Optional.ofNullable(claims.itemRefusal(start)).or(() -> limitRefusal(start));
+        return Optional.ofNullable(claims.itemRefusal(start)).or(() -> directory.refusal(start.sale() != null));
     }
 
-    /** Returns the refusal of this start if the ring can keep no more results. */
-    public Optional<String> limitRefusal(DirectoryCommand.Start start) {
-        return directory.refusal(start.sale() != null);
+    /** Returns the code that goes with this reason for refusing a start. */
+    public RefusalCode refusalCode(DirectoryCommand.Start start, String reason) {
+        return directory.refusal(start.sale() != null).equals(Optional.of(reason)) ? RefusalCode.LIMIT_REACHED : RefusalCode.OTHER;
     }
 
     /** Returns a warning if the ring can keep few more results, or none. */
