@@ -33,7 +33,7 @@ class StandbyIT {
     }
 
     private void end(String auctionId) throws Exception {
-        run("clerk " + auctionId + " end --as sam");
+        run("end " + auctionId + " --as sam");
     }
 
     @Test
