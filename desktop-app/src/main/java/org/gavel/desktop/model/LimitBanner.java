@@ -1,9 +1,9 @@
 package org.gavel.desktop.model;
 
-import org.gavel.desktop.feed.Market;
-import org.gavel.protocol.text.PlainText;
-import org.gavel.protocol.client.ClusterStatus;
 import java.util.Optional;
+import org.gavel.desktop.feed.Market;
+import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.text.PlainText;
 
 /** Warns that the cluster will soon refuse to start auctions, because it can keep few more results. */
 final class LimitBanner {

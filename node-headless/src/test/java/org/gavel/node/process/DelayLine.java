@@ -1,15 +1,15 @@
 package org.gavel.node.process;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.Executors;
-import java.nio.charset.StandardCharsets;
-import java.nio.ByteOrder;
-import java.nio.ByteBuffer;
-import java.io.IOException;
-import java.util.Arrays;
-import com.sun.jna.Native;
 import com.sun.jna.Library;
+import com.sun.jna.Native;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A cable that delays every frame, for kernels without {@code netem}. The arguments are the names of its two ends,
@@ -62,7 +62,9 @@ final class DelayLine {
     /** A frame for an end that is down is lost, as on a real cable. */
     private void carry(int from, int to, long delayMs) {
         byte[] buffer = new byte[FRAME_BYTES];
-        for (long bytes = system.read(from, buffer, FRAME_BYTES); bytes > 0; bytes = system.read(from, buffer, FRAME_BYTES)) {
+        for (long bytes = system.read(from, buffer, FRAME_BYTES);
+                bytes > 0;
+                bytes = system.read(from, buffer, FRAME_BYTES)) {
             byte[] frame = Arrays.copyOf(buffer, (int) bytes);
             timer.schedule(() -> system.write(to, frame, frame.length), delayMs, TimeUnit.MILLISECONDS);
         }

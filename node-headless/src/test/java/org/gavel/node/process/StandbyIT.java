@@ -1,11 +1,12 @@
 package org.gavel.node.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
+
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Unplugs the catalogue's primary while auctions end, and promotes its standby. */
 @Tag("release")
@@ -38,13 +39,16 @@ class StandbyIT {
 
     @Test
     void shouldHaveEachResultOnceAfterAPromotion() throws Exception {
-        try (VirtualLan network = VirtualLan.orSkip(folder); StandbyPair database = new StandbyPair(network)) {
+        try (VirtualLan network = VirtualLan.orSkip(folder);
+                StandbyPair database = new StandbyPair(network)) {
             lan = network;
             lan.machine(1, "10.77.0.1");
             database.start();
             String login = StandbyPair.URL + " --catalogue-password-file " + database.passwordFile();
             run("catalogue init " + login);
-            database.rows(StandbyPair.PRIMARY, "INSERT INTO gavel_items (id, title, start_price_cents) SELECT 'lot' || n, 'Lot', 500 FROM generate_series(1, 4) n");
+            database.rows(
+                    StandbyPair.PRIMARY,
+                    "INSERT INTO gavel_items (id, title, start_price_cents) SELECT 'lot' || n, 'Lot', 500 FROM generate_series(1, 4) n");
             lan.start(1, List.of(), "node --nodes " + NODES + " --catalogue " + login);
             lan.awaitRing(1, NODES, "");
             end(startAndBid(1));
@@ -59,8 +63,12 @@ class StandbyIT {
             database.promote();
             end(startAndBid(4));
 
-            database.awaitRows(StandbyPair.STANDBY, RESULTS, List.of("lot1|ada|1000", "lot2|ada|2000", "lot3|ada|3000", "lot4|ada|4000"));
-            lan.awaitAnswer(1, "status --json", out -> out.contains("\"waitingResults\":0") && !out.contains("conflict"));
+            database.awaitRows(
+                    StandbyPair.STANDBY,
+                    RESULTS,
+                    List.of("lot1|ada|1000", "lot2|ada|2000", "lot3|ada|3000", "lot4|ada|4000"));
+            lan.awaitAnswer(
+                    1, "status --json", out -> out.contains("\"waitingResults\":0") && !out.contains("conflict"));
         }
     }
 }

@@ -1,13 +1,14 @@
 package org.gavel.node.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.apache.commons.io.file.PathUtils;
-import org.gavel.node.catalogue.postgres.TemporaryPostgres;
-import java.nio.file.Path;
-import java.nio.file.Files;
+
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.commons.io.file.PathUtils;
+import org.gavel.node.catalogue.postgres.TemporaryPostgres;
 
 /** A PostgreSQL primary and its synchronous standby, each on a machine of its own, and 4 ms apart. */
 final class StandbyPair implements AutoCloseable {
@@ -23,7 +24,8 @@ final class StandbyPair implements AutoCloseable {
     StandbyPair(VirtualLan lan) throws IOException {
         this.lan = lan;
         Files.writeString(passwordFile(), TemporaryPostgres.PASSWORD);
-        Files.setOwner(folder, folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
+        Files.setOwner(
+                folder, folder.getFileSystem().getUserPrincipalLookupService().lookupPrincipalByName("nobody"));
     }
 
     Path passwordFile() {
@@ -37,7 +39,14 @@ final class StandbyPair implements AutoCloseable {
         run(PRIMARY, "initdb", "--username=gavel", "--pwfile=" + passwordFile(), "--locale=C.UTF-8", "--no-sync");
         Files.writeString(data(PRIMARY).resolve("pg_hba.conf"), "host all,replication gavel all scram-sha-256\n");
         serve(PRIMARY, " -c synchronous_standby_names=*");
-        run(STANDBY, "pg_basebackup", "--host=10.77.0.2", "--pgdata=" + data(STANDBY), "--write-recovery-conf", "--checkpoint=fast", "--no-sync");
+        run(
+                STANDBY,
+                "pg_basebackup",
+                "--host=10.77.0.2",
+                "--pgdata=" + data(STANDBY),
+                "--write-recovery-conf",
+                "--checkpoint=fast",
+                "--no-sync");
         serve(STANDBY, "");
         awaitRows(PRIMARY, "SELECT sync_state FROM pg_stat_replication", List.of("sync"));
     }
@@ -52,7 +61,9 @@ final class StandbyPair implements AutoCloseable {
     }
 
     List<String> rows(int machine, String sql) throws IOException, InterruptedException {
-        return run(machine, "psql", "--host=127.0.0.1", "--dbname=postgres", "-AtX", "--command=" + sql).lines().toList();
+        return run(machine, "psql", "--host=127.0.0.1", "--dbname=postgres", "-AtX", "--command=" + sql)
+                .lines()
+                .toList();
     }
 
     void awaitRows(int machine, String sql, List<String> rows) throws Exception {
@@ -64,7 +75,8 @@ final class StandbyPair implements AutoCloseable {
     }
 
     private String run(int machine, String program, String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups", "env", "-i", "--chdir=" + folder));
+        List<String> command = new ArrayList<>(List.of(
+                "setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups", "env", "-i", "--chdir=" + folder));
         command.addAll(List.of("PGUSER=gavel", "PGPASSWORD=" + TemporaryPostgres.PASSWORD, "PGDATA=" + data(machine)));
         command.add(programs.resolve(program).toString());
         command.addAll(List.of(arguments));

@@ -1,6 +1,5 @@
 package org.gavel.node.process;
 
-import org.gavel.node.runtime.launcher.JvmLauncher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -20,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.launcher.JvmLauncher;
 
 /**
  * Creates virtual machines for a test as network namespaces on a bridge, with their own interfaces, addresses and
@@ -87,7 +87,11 @@ final class VirtualLan implements AutoCloseable {
     void distantMachine(int number, String address, int delayMs) throws IOException, InterruptedException {
         machine(number);
         JvmLauncher line = new JvmLauncher(System.getProperty("java.class.path"), DelayLine.class.getName(), List.of());
-        awaitOutput(start(0, line.command(JvmFlags.SMALL_FOOTPRINT, List.of("eth0", "v" + number, String.valueOf(delayMs)))), "ready");
+        awaitOutput(
+                start(
+                        0,
+                        line.command(JvmFlags.SMALL_FOOTPRINT, List.of("eth0", "v" + number, String.valueOf(delayMs)))),
+                "ready");
         run("ip -n %s link set eth0 netns %s", bridge(), name(number));
         plugIn(number, address);
     }

@@ -1,13 +1,13 @@
 package org.gavel.node.server;
 
-import org.gavel.protocol.ledger.Change;
-import org.gavel.protocol.auction.SaleAction;
-import java.util.HashSet;
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.ledger.Change;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,11 +19,11 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class CombinedCorrectionsTest {
     private static final int USUAL_SEEDS = 60;
-private static final long FIRST_SEED = Long.getLong("gavel.firstSeed", 1);
+    private static final long FIRST_SEED = Long.getLong("gavel.firstSeed", 1);
     private static final int SEEDS = Integer.getInteger("gavel.seeds", USUAL_SEEDS);
     private static final int SALE_STEPS = 50;
     private static final int DESK_STEPS = 14;
-private static final int SECOND_SALE_STEPS = 15;
+    private static final int SECOND_SALE_STEPS = 15;
     /** These go past limits, and take long. */
     private static final int SEEDS_PER_FLOOD = 50;
 
@@ -33,13 +33,15 @@ private static final int SECOND_SALE_STEPS = 15;
     @Test
     void shouldKeepWinnersAndBillsRightThroughAnyCombinationOfCorrections() {
         List<Long> failed = new ArrayList<>();
-Set<Object> played = new HashSet<>(Set.of(SaleAction.UNKNOWN));
+        Set<Object> played = new HashSet<>(Set.of(SaleAction.UNKNOWN));
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             RandomEvening evening = new RandomEvening(seed);
             try {
                 play(evening, seed);
                 played.addAll(evening.accepted);
-                evening.ledger().entries().forEach(entry -> played.add(entry.change().getClass()));
+                evening.ledger()
+                        .entries()
+                        .forEach(entry -> played.add(entry.change().getClass()));
             } catch (AssertionError | RuntimeException e) {
                 failed.add(seed);
                 System.out.println("seed " + seed + ": " + e.toString().replaceAll("\\s+", " "));
@@ -79,7 +81,10 @@ Set<Object> played = new HashSet<>(Set.of(SaleAction.UNKNOWN));
         }
         for (int step = 0; step < DESK_STEPS; step++) {
             if (evening.onceIn(15)) {
-                desk.eraseNames(); } else if (evening.onceIn(40)) { evening.restart(); }
+                desk.eraseNames();
+            } else if (evening.onceIn(40)) {
+                evening.restart();
+            }
             desk.play();
         }
         if (seed % SEEDS_PER_LONG_SEASON == 0) {
@@ -87,7 +92,7 @@ Set<Object> played = new HashSet<>(Set.of(SaleAction.UNKNOWN));
         }
     }
 
-private static void holdSale(RandomEvening evening, RandomDesk desk, String name, int steps, boolean floods) {
+    private static void holdSale(RandomEvening evening, RandomDesk desk, String name, int steps, boolean floods) {
         RandomBidding sale = new RandomBidding(evening, name);
         for (int step = 0; step < steps && !sale.isOver(); step++) {
             if (floods && step == steps / 2) {

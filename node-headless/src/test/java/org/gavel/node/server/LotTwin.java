@@ -1,14 +1,13 @@
 package org.gavel.node.server;
 
-import org.gavel.protocol.auction.BidKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.LongPredicate;
 import org.gavel.protocol.auction.Amendments;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.auction.EndMaximums;
 import org.gavel.protocol.auction.HistoryLine;
@@ -32,7 +31,7 @@ final class LotTwin {
     private static final Uid CLERK = new Uid(1);
     private static final long DAY_MS = 86_400_000;
 
-    /** @param bid a bid or a maximum, or null for any other step.  */
+    /** @param bid a bid or a maximum, or null for any other step. */
     private record Step(int place, SaleWord bid, boolean isByClerk, Uid sender, byte[] command) {
         boolean isOf(int paddle) {
             return bid != null && bid.paddle() == paddle;
@@ -42,7 +41,7 @@ final class LotTwin {
     private final String number;
     private final List<Step> steps = new ArrayList<>();
     private SaleLot terms;
-private int places;
+    private int places;
     private LotPhase phase;
     private Map<Integer, Integer> bills = Map.of();
 
@@ -110,7 +109,10 @@ private int places;
         for (Step step : steps) {
             long bids = state.lot(number).map(lot -> lot.standing().bids()).orElse(0L);
             boolean isAccepted = apply(step, state);
-            if (step.bid != null && isAccepted && (step.isByClerk || state.lot(number).orElseThrow().standing().bids() > bids)) {
+            if (step.bid != null
+                    && isAccepted
+                    && (step.isByClerk
+                            || state.lot(number).orElseThrow().standing().bids() > bids)) {
                 last = step;
             }
         }
@@ -122,7 +124,9 @@ private int places;
     /** The sender's later changes of the maximum go too, unless the last of them lowers it. */
     private void forgetFrom(Step first) {
         int paddle = first.bid.paddle();
-        List<Step> own = steps.stream().filter(step -> step.isOf(paddle) && step.place >= first.place).toList();
+        List<Step> own = steps.stream()
+                .filter(step -> step.isOf(paddle) && step.place >= first.place)
+                .toList();
         Step last = own.get(own.size() - 1);
         steps.removeAll(own.subList(0, own.size() - 1));
         AuctionState before = opened();
@@ -136,7 +140,8 @@ private int places;
     /** Returns false if the paddle has no bid. */
     boolean forgetLast(int paddle) {
         return steps.stream()
-                .filter(step -> step.isOf(paddle)).reduce((earlier, later) -> later)
+                .filter(step -> step.isOf(paddle))
+                .reduce((earlier, later) -> later)
                 .map(steps::remove)
                 .orElse(false);
     }

@@ -163,7 +163,7 @@ class PaddlesInClusterTest {
         }
     }
 
-@Test
+    @Test
     void shouldReserveAPaddleAgainInALabThatWasStartedAfresh() {
         assertThat(evening.await(bid(20_00, 501)).accepted()).isTrue();
         List<SimulatedCluster.Running> old = List.copyOf(cluster.nodes);

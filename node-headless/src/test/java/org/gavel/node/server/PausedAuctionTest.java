@@ -109,7 +109,9 @@ class PausedAuctionTest {
         assertThat(lamp().notice())
                 .startsWith(OUT_OF_REACH + "1 of 3 replicas reachable; ")
                 .contains(namesOf(copies.subList(1, 3)));
-        assertThat(lamp().leader()).as("the replica does not know that the bid is committed").isNull();
+        assertThat(lamp().leader())
+                .as("the replica does not know that the bid is committed")
+                .isNull();
         assertThat(lamp().unconfirmedSentence("")).isEqualTo("1 bid is stored but not confirmed: 500.00 by mika.");
         assertThat(lamp().endsInMs()).isBetween(1L, 600_000L);
         assertThat(mika.notices)

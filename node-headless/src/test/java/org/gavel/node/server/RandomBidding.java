@@ -1,6 +1,5 @@
 package org.gavel.node.server;
 
-import org.gavel.protocol.identity.Uid;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -8,15 +7,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.node.web.view.GuestView;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.BidHistory;
 import org.gavel.protocol.auction.BidKind;
-import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.LotTexts;
@@ -26,7 +22,6 @@ import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
-import org.gavel.protocol.auction.Undone;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.SaleRequest;
 
@@ -41,36 +36,52 @@ final class RandomBidding {
     private static final int IN_FLIGHT = 100;
 
     /** These change what the corrections meet, so they come more often than the other commands. */
-    private static final List<SaleAction> FREQUENT = List.of(SaleAction.RESTORE, SaleAction.RESUME, SaleAction.SOLD, SaleAction.PASSED, SaleAction.CLOSE_LOTS, SaleAction.NEXT, SaleAction.ACCEPT, SaleAction.REOFFER, SaleAction.BUY_NOW);
+    private static final List<SaleAction> FREQUENT = List.of(
+            SaleAction.RESTORE,
+            SaleAction.RESUME,
+            SaleAction.SOLD,
+            SaleAction.PASSED,
+            SaleAction.CLOSE_LOTS,
+            SaleAction.NEXT,
+            SaleAction.ACCEPT,
+            SaleAction.REOFFER,
+            SaleAction.BUY_NOW);
     /** The auctioneer learns of a block or a merge within this time. */
     private static final long SPREAD_MS = 300;
 
     private final RandomEvening evening;
     private final SaleWay way;
     private final String saleId;
-private final Map<String, SecretMaxima> secrets = new LinkedHashMap<>();
+    private final Map<String, SecretMaxima> secrets = new LinkedHashMap<>();
     private final Map<String, LotTwin> twins = new LinkedHashMap<>();
-private AuctionState state;
+    private AuctionState state;
 
     RandomBidding(RandomEvening evening, String name) {
         this.evening = evening;
         way = evening.anyOf(List.of(SaleWay.SILENT, SaleWay.SILENT, SaleWay.TIMED, SaleWay.LIVE));
         evening.tell("a sale of the kind", way);
         SaleTerms terms = new SaleTerms(way, LOT_MS, 0, 0, 100, "€", Steps.USUAL);
-        saleId = evening.await(evening.house.startSale(SaleRequest.of(name, name, terms))).auctionId();
+        saleId = evening.await(evening.house.startSale(SaleRequest.of(name, name, terms)))
+                .auctionId();
         findState();
         say(SaleWord.lots(Stream.concat(
                         LOTS.stream().map(this::anyTerms),
                         Stream.of(SaleLot.atFixedPrice(TICKETS, LotTexts.of("Ticket", ""), TICKET_CENTS, 5)))
                 .toList()));
         // Some commands are accepted only now.
-play(evening.anyOf(List.of(SaleAction.REMOVE, SaleAction.TITLE, SaleAction.CURRENCY, SaleAction.EDIT, SaleAction.CLOSES)), LOTS.get(0));
-say(SaleWord.begin());
-}
+        play(
+                evening.anyOf(List.of(
+                        SaleAction.REMOVE, SaleAction.TITLE, SaleAction.CURRENCY, SaleAction.EDIT, SaleAction.CLOSES)),
+                LOTS.get(0));
+        say(SaleWord.begin());
+    }
 
- private void findState() {
+    private void findState() {
         evening.cluster.await("an auctioneer", () -> evening.cluster.active(saleId) != null, LOT_MS);
-        state = evening.cluster.group(evening.cluster.active(saleId), saleId).machine().state();
+        state = evening.cluster
+                .group(evening.cluster.active(saleId), saleId)
+                .machine()
+                .state();
     }
 
     void restart() {
@@ -133,38 +144,48 @@ say(SaleWord.begin());
     /** A switch expression must name every action, so a new one does not compile without its generator. */
     private void play(SaleAction action, String number) {
         int paddle = evening.anyPaddle();
-        Runnable generator = switch (action) {
-            case BID -> () -> bid(number, paddle, BidKind.BID);
-            case MAXIMUM -> () -> bid(number, paddle, BidKind.MAXIMUM);
-            case UNDO -> evening.onceIn(2) ? () -> undo(number) : saying(SaleWord.undoPurchase(TICKETS, paddle));
-            case REMOVE_BIDS -> () -> remove(paddle);
-            case BUY_NOW -> saying(evening.onceIn(2) ? SaleWord.buyNow(number, BUY_NOW_CENTS, paddle) : SaleWord.buyNow(TICKETS, TICKET_CENTS, paddle));
-            case LOTS -> saying(SaleWord.lots(List.of(anyTerms(number))));
-            case EDIT -> saying(SaleWord.edit(anyTerms(number), lot(number).lot()));
-            case REMOVE -> this::addAndRemoveALot;
-            case BEGIN -> saying(SaleWord.begin());
-            case NEXT -> saying(SaleWord.next(""));
-            case CALL -> saying(SaleWord.call());
-            case SOLD -> saying(SaleWord.sold(number));
-            case PASSED -> saying(SaleWord.passed(number));
-            case CLOSE_LOTS -> saying(SaleWord.closeLots(number));
-            case ACCEPT -> saying(SaleWord.accept(evening.anyOf(LOTS)));
-            case WITHDRAW -> saying(SaleWord.withdraw(number, ""));
-            case RESTORE -> saying(SaleWord.restore(evening.anyOf(LOTS)));
-            case REOFFER -> saying(SaleWord.reoffer(evening.anyOf(LOTS), ""));
-            case MOVE_END -> saying(SaleWord.moveEnd(number, 60_000));
-            case CLOSES -> saying(SaleWord.closes(evening.cluster.nodes.get(0).host.wallClockMs() + LOT_MS));
-            case PAUSE -> saying(SaleWord.pause());
-            case RESUME -> saying(SaleWord.resume());
-            case PADDLE -> saying(SaleWord.paddle(paddle, "Paddle " + paddle));
-            case TITLE -> saying(SaleWord.title("Fête"));
-            case CURRENCY -> saying(SaleWord.currency("€"));
-            case CLERK -> saying(SaleWord.clerk());
-            case ADMIT -> saying(SaleWord.admit(evening.anyOf(evening.phones).uid().toString()));
-            case CLOSE_DESK, OPEN_DESK -> saying(SaleWord.closeDesk(), SaleWord.openDesk());
-            case END -> evening.onceIn(4) ? this::finish : saying();
-            case UNKNOWN -> saying(); // No client sends it.
-        };
+        Runnable generator =
+                switch (action) {
+                    case BID -> () -> bid(number, paddle, BidKind.BID);
+                    case MAXIMUM -> () -> bid(number, paddle, BidKind.MAXIMUM);
+                    case UNDO ->
+                        evening.onceIn(2) ? () -> undo(number) : saying(SaleWord.undoPurchase(TICKETS, paddle));
+                    case REMOVE_BIDS -> () -> remove(paddle);
+                    case BUY_NOW ->
+                        saying(
+                                evening.onceIn(2)
+                                        ? SaleWord.buyNow(number, BUY_NOW_CENTS, paddle)
+                                        : SaleWord.buyNow(TICKETS, TICKET_CENTS, paddle));
+                    case LOTS -> saying(SaleWord.lots(List.of(anyTerms(number))));
+                    case EDIT ->
+                        saying(SaleWord.edit(anyTerms(number), lot(number).lot()));
+                    case REMOVE -> this::addAndRemoveALot;
+                    case BEGIN -> saying(SaleWord.begin());
+                    case NEXT -> saying(SaleWord.next(""));
+                    case CALL -> saying(SaleWord.call());
+                    case SOLD -> saying(SaleWord.sold(number));
+                    case PASSED -> saying(SaleWord.passed(number));
+                    case CLOSE_LOTS -> saying(SaleWord.closeLots(number));
+                    case ACCEPT -> saying(SaleWord.accept(evening.anyOf(LOTS)));
+                    case WITHDRAW -> saying(SaleWord.withdraw(number, ""));
+                    case RESTORE -> saying(SaleWord.restore(evening.anyOf(LOTS)));
+                    case REOFFER -> saying(SaleWord.reoffer(evening.anyOf(LOTS), ""));
+                    case MOVE_END -> saying(SaleWord.moveEnd(number, 60_000));
+                    case CLOSES ->
+                        saying(SaleWord.closes(evening.cluster.nodes.get(0).host.wallClockMs() + LOT_MS));
+                    case PAUSE -> saying(SaleWord.pause());
+                    case RESUME -> saying(SaleWord.resume());
+                    case PADDLE -> saying(SaleWord.paddle(paddle, "Paddle " + paddle));
+                    case TITLE -> saying(SaleWord.title("Fête"));
+                    case CURRENCY -> saying(SaleWord.currency("€"));
+                    case CLERK -> saying(SaleWord.clerk());
+                    case ADMIT ->
+                        saying(SaleWord.admit(
+                                evening.anyOf(evening.phones).uid().toString()));
+                    case CLOSE_DESK, OPEN_DESK -> saying(SaleWord.closeDesk(), SaleWord.openDesk());
+                    case END -> evening.onceIn(4) ? this::finish : saying();
+                    case UNKNOWN -> saying(); // No client sends it.
+                };
         generator.run();
     }
 
@@ -183,7 +204,7 @@ say(SaleWord.begin());
         Optional<BidResult> result =
                 evening.attempt(() -> evening.house.say(saleId, command)).filter(BidResult::accepted);
         result.ifPresent(any -> evening.accepted.add(command.action()));
-if (result.isEmpty()) {
+        if (result.isEmpty()) {
             evening.tell("  not accepted");
         } else if (command.bidKind() != null || command.action() == SaleAction.PADDLE) {
             evening.entered.add(command.paddle());
@@ -203,7 +224,7 @@ if (result.isEmpty()) {
             if (!twins.containsKey(number)
                     || mayOfferAfresh && twins.get(number).isOutdatedBy(lot)) {
                 twins.put(number, new LotTwin(lot));
-secrets.put(number, new SecretMaxima(number, state));
+                secrets.put(number, new SecretMaxima(number, state));
             }
             twins.get(number).follow(lot, bills, way);
         }
@@ -215,7 +236,8 @@ secrets.put(number, new SecretMaxima(number, state));
         long cents = before.standing().minimumCents()
                 + 1_00L * evening.random.nextInt(-5, kind == BidKind.MAXIMUM ? 70 : 20) / 5 * 5;
         SaleWord command = SaleWord.bid(kind, number, Math.max(1, cents), paddle);
-        Optional<GuestView> phone = evening.phoneOf(paddle).filter(any -> evening.blocked.contains(paddle) || !evening.onceIn(4));
+        Optional<GuestView> phone =
+                evening.phoneOf(paddle).filter(any -> evening.blocked.contains(paddle) || !evening.onceIn(4));
         phone.ifPresent(any -> evening.tell("phone", kind, "lot", number, "paddle", paddle, command.amountCents()));
         boolean isAccepted = phone.map(guest -> evening.bidByPhone(guest, saleId, number, kind, command.amountCents()))
                 .orElseGet(() -> say(command).isPresent());
@@ -284,7 +306,8 @@ secrets.put(number, new SecretMaxima(number, state));
         }
         evening.tell("flood on lot", number);
         long firstCents = lot(number).standing().minimumCents();
-IntStream.rangeClosed(0, 2 * BidHistory.LOT_LINES + IN_FLIGHT).forEach(bid -> secrets.get(number).onPlainBid(firstCents + 10_00L * bid));
+        IntStream.rangeClosed(0, 2 * BidHistory.LOT_LINES + IN_FLIGHT)
+                .forEach(bid -> secrets.get(number).onPlainBid(firstCents + 10_00L * bid));
         for (int first = 0; first <= 2 * BidHistory.LOT_LINES; first += IN_FLIGHT) {
             IntStream.range(first, first + IN_FLIGHT)
                     .mapToObj(bid -> SaleWord.bid(number, firstCents + 10_00L * bid, JOKERS.get(bid % 2)))

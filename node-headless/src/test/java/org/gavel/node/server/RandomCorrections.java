@@ -1,24 +1,25 @@
 package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.gavel.protocol.text.AmountNotation;
-import org.gavel.node.client.prompts.PaperBids;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.gavel.node.client.NextBidder;
+import org.gavel.node.client.prompts.PaperBids;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.Change;
-import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.ledger.Ledger;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.function.Consumer;
-import java.util.Optional;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.HashMap;
-import java.util.Set;
-import java.util.Map;
-import java.util.List;
+import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.text.AmountNotation;
 
 /** Plays the desk's corrections of lots, and checks who gets a second chance and that a repetition changes nothing. */
 final class RandomCorrections {
@@ -51,7 +52,8 @@ final class RandomCorrections {
         List<ResultRow> rows = ledger.rows().stream()
                 .filter(row -> ledger.changes().isCorrectable(row) && !ledger.hasFixedPrice(row))
                 .toList();
-        List<ResultRow> again = rows.stream().filter(row -> corrected.contains(key(row))).toList();
+        List<ResultRow> again =
+                rows.stream().filter(row -> corrected.contains(key(row))).toList();
         if (!rows.isEmpty()) {
             action.accept(evening.anyOf(again.isEmpty() || evening.onceIn(2) ? rows : again));
         }
@@ -95,11 +97,13 @@ final class RandomCorrections {
 
     private void repeat(ResultRow row) {
         evening.tell("again:");
-        evening.unchangedBy("a repeated correction", () -> latest.getOrDefault(key(row), any -> {}).accept(row));
+        evening.unchangedBy("a repeated correction", () -> latest.getOrDefault(key(row), any -> {})
+                .accept(row));
     }
 
     private void byHand(ResultRow row, Integer paddle, long cents) {
-        Function<Ledger, Change> change = ledger -> ledger.changes().correct(row.saleId(), row.lot(), paddle, null, cents);
+        Function<Ledger, Change> change =
+                ledger -> ledger.changes().correct(row.saleId(), row.lot(), paddle, null, cents);
         String what = "correct " + row.address() + " to " + paddle + " for " + cents;
         if (evening.record(what, change)) {
             corrected.add(key(row));
@@ -122,7 +126,10 @@ final class RandomCorrections {
     /** Voids a lot, and sometimes puts it up again as {@code --again} does. */
     void takeAway(ResultRow row) {
         declined.remove(key(row));
-        enter(row, now -> evening.record("void " + row.address(), it -> it.changes().voidSale(row.saleId(), row.lot())));
+        enter(
+                row,
+                now -> evening.record(
+                        "void " + row.address(), it -> it.changes().voidSale(row.saleId(), row.lot())));
         if (evening.onceIn(2) && !evening.ledger().sale(row.saleId()).finished()) {
             evening.tell("reoffer", row.address());
             evening.attempt(() -> evening.house.say(row.saleId(), SaleWord.reoffer(row.lot(), "")));
@@ -134,7 +141,10 @@ final class RandomCorrections {
     private boolean sellTo(CompletableFuture<Optional<NextBidder>> found, ResultRow row) {
         Optional<NextBidder> next = evening.await(found);
         boolean isSold = next.isPresent()
-                && evening.record("sell " + row.address() + " to " + next.get().label() + " for " + next.get().cents(), it -> next.get().sale(it, row));
+                && evening.record(
+                        "sell " + row.address() + " to " + next.get().label() + " for "
+                                + next.get().cents(),
+                        it -> next.get().sale(it, row));
         if (isSold) {
             corrected.add(key(row));
             offered.add(key(row));
@@ -173,7 +183,9 @@ final class RandomCorrections {
         assertThat(present(row).buyer().paddles())
                 .as("a second chance goes to no bill that has backed out")
                 .noneMatch(out::contains);
-        assertThat(isBuyerBlocked(row)).as("a second chance goes to no blocked guest").isFalse();
+        assertThat(isBuyerBlocked(row))
+                .as("a second chance goes to no blocked guest")
+                .isFalse();
     }
 
     /** A buyer in a single auction may be known only by the phone's ID. */
@@ -181,16 +193,20 @@ final class RandomCorrections {
         return evening.ledger().unmerged().row(row.saleId(), row.lot()).buyer().bidders().stream()
                 .anyMatch(buyer -> evening.phones.stream()
                         .anyMatch(phone -> evening.blocked.contains(phone.paddle())
-                                && (phone.paddle() == buyer.paddle() || phone.uid().equals(buyer.id()))));
+                                && (phone.paddle() == buyer.paddle()
+                                        || phone.uid().equals(buyer.id()))));
     }
 
     // ---------------------------------------------------------------- paper
 
     private void outbidOnPaperAndBackOut(ResultRow row) {
-        if (row.isSold() && !corrected.contains(key(row)) && !evening.ledger().sale(row.saleId()).single()
+        if (row.isSold()
+                && !corrected.contains(key(row))
+                && !evening.ledger().sale(row.saleId()).single()
                 && row.buyer().paddles().stream().noneMatch(evening.blocked::contains)) {
             evening.unchangedBy("a paper bid whose bidder backs out", () -> {
-                addToTheSheet(row, evening.onceIn(3) ? evening.nextPaddle() : ++paperPaddle, row.priceCents() / 100 + 30);
+                addToTheSheet(
+                        row, evening.onceIn(3) ? evening.nextPaddle() : ++paperPaddle, row.priceCents() / 100 + 30);
                 offerToTheNext(present(row));
             });
         }
@@ -212,13 +228,20 @@ final class RandomCorrections {
     private void addToTheSheet(ResultRow row, int paddle, long amount) {
         List<String> others = otherLots(row);
         String before = describe(row);
-        if (enterSheet(row.saleId(), row.lot() + " " + paddle + " " + amount + "\n") && !before.equals(describe(present(row)))) {
+        if (enterSheet(row.saleId(), row.lot() + " " + paddle + " " + amount + "\n")
+                && !before.equals(describe(present(row)))) {
             corrected.add(key(row));
             latest.remove(key(row));
             declined.remove(key(row));
-            evening.entered.addAll(evening.ledger().unmerged().row(row.saleId(), row.lot()).buyer().paddles());
+            evening.entered.addAll(evening.ledger()
+                    .unmerged()
+                    .row(row.saleId(), row.lot())
+                    .buyer()
+                    .paddles());
         }
-        assertThat(otherLots(row)).as("a new line of a file changes no other lot").isEqualTo(others);
+        assertThat(otherLots(row))
+                .as("a new line of a file changes no other lot")
+                .isEqualTo(others);
     }
 
     private List<String> otherLots(ResultRow row) {
@@ -237,7 +260,8 @@ final class RandomCorrections {
         String sheet = sheets.getOrDefault(saleId, "") + newLine;
         evening.tell("paper for", saleId, sheet.lines().toList());
         Ledger ledger = evening.ledger();
-        PaperBids paper = PaperBids.read(sheet, ledger, evening.await(evening.house.sale(saleId)), AmountNotation.TERMINAL);
+        PaperBids paper =
+                PaperBids.read(sheet, ledger, evening.await(evening.house.sale(saleId)), AmountNotation.TERMINAL);
         paper.lines().forEach(line -> evening.tell("  ", line.sentence()));
         if (!paper.with(PaperBids.Effect.MISTAKE).isEmpty()) {
             return false;

@@ -1,19 +1,13 @@
 package org.gavel.node.server;
 
-import java.util.function.BiFunction;
-import java.util.LinkedHashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
-import org.gavel.node.client.NextBidder;
-import org.gavel.node.client.prompts.PaperBids;
+import java.util.function.BiFunction;
 import org.gavel.node.web.view.GuestView;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.SaleWord;
@@ -22,10 +16,8 @@ import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Guest;
-import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.ledger.ResultRow;
-import org.gavel.protocol.text.AmountNotation;
 
 /** Plays the desks of an evening, and checks that the bills follow only what people have done. */
 final class RandomDesk {
@@ -48,13 +40,22 @@ final class RandomDesk {
         generators.put(Change.Voiding.class, () -> lots.onAnyLot(lots::takeAway));
         generators.put(Change.PaperBid.class, () -> lots.onAnyLot(lots::enterPaper));
         generators.put(Change.Naming.class, () -> importGuest(evening.anyPaddle()));
-        generators.put(Change.Charge.class, () -> forAGuest("charge", (it, guest) -> it.charge(guest, "Wine", 4_00, "€")));
+        generators.put(
+                Change.Charge.class, () -> forAGuest("charge", (it, guest) -> it.charge(guest, "Wine", 4_00, "€")));
         generators.put(Change.Payment.class, this::pay);
-        generators.put(Change.Collection.class, () -> evening.unchangedBy("collecting", () -> forAGuest("collect", Changes::collect)));
+        generators.put(
+                Change.Collection.class,
+                () -> evening.unchangedBy("collecting", () -> forAGuest("collect", Changes::collect)));
         generators.put(Change.Exclusion.class, this::exclude);
         generators.put(Change.Cancellation.class, this::cancel);
-        generators.put(Change.Merge.class, () -> forAGuest("merge", (it, guest) -> it.merge(guest, guest(evening.anyPaddle()))));
-        generators.put(Change.Title.class, () -> evening.unchangedBy("a title", () -> evening.record("title", it -> it.changes().title("Gala"))));
+        generators.put(
+                Change.Merge.class,
+                () -> forAGuest("merge", (it, guest) -> it.merge(guest, guest(evening.anyPaddle()))));
+        generators.put(
+                Change.Title.class,
+                () -> evening.unchangedBy(
+                        "a title",
+                        () -> evening.record("title", it -> it.changes().title("Gala"))));
         generators.put(Change.Reversal.class, this::reverse);
     }
 
@@ -107,7 +108,8 @@ final class RandomDesk {
             evening.tell("cancel", saleId);
             evening.attempt(() -> evening.house.cancelSale(saleId, "")).ifPresent(after -> assertThat(after.bills())
                     .as("a cancelled sale is on no bill")
-                    .allMatch(bill -> bill.purchases().stream().noneMatch(row -> row.saleId().equals(saleId))));
+                    .allMatch(bill -> bill.purchases().stream()
+                            .noneMatch(row -> row.saleId().equals(saleId))));
         }
     }
 

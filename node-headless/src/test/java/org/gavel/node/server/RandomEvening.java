@@ -1,12 +1,9 @@
 package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.gavel.protocol.ledger.Change;
-import java.util.function.Function;
-import org.gavel.node.web.view.BidAnswer;
-import java.util.EnumSet;
-import org.gavel.protocol.auction.SaleAction;
+
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +11,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
@@ -23,8 +21,10 @@ import org.gavel.node.web.view.GuestRefusal;
 import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.web.Computer;
@@ -33,7 +33,7 @@ import org.gavel.protocol.web.EventChange;
 /** The cluster, the people and the dice that {@link RandomBidding} and {@link RandomDesk} share in one seeded run. */
 final class RandomEvening {
     private static final List<Integer> ROOM = List.of(11, 12, 13);
-private static final long RECONNECT_MS = 3_000;
+    private static final long RECONNECT_MS = 3_000;
 
     final SplittableRandom random;
     final SimulatedCluster cluster;
@@ -77,8 +77,10 @@ private static final long RECONNECT_MS = 3_000;
 
     /** Returns a guest's paddle, or now and then the next one that a check-in would get. */
     int anyPaddle() {
-        if (onceIn(25)) { return nextPaddle(); }
-return phones.isEmpty() || onceIn(2) ? anyOf(ROOM) : anyOf(phones).paddle();
+        if (onceIn(25)) {
+            return nextPaddle();
+        }
+        return phones.isEmpty() || onceIn(2) ? anyOf(ROOM) : anyOf(phones).paddle();
     }
 
     Optional<GuestView> phoneOf(int paddle) {
@@ -131,7 +133,8 @@ return phones.isEmpty() || onceIn(2) ? anyOf(ROOM) : anyOf(phones).paddle();
     List<String> bills() {
         return ledger().bills().stream()
                 .filter(bill -> bill.totalCents() != 0 || bill.paidCents() != 0)
-                .map(bill -> bill.guest().paddles() + " owes " + bill.totalCents() + bill.currency() + ", paid " + bill.paidCents())
+                .map(bill -> bill.guest().paddles() + " owes " + bill.totalCents() + bill.currency() + ", paid "
+                        + bill.paidCents())
                 .sorted()
                 .toList();
     }
@@ -144,7 +147,9 @@ return phones.isEmpty() || onceIn(2) ? anyOf(ROOM) : anyOf(phones).paddle();
 
     /** Returns the paddle that the next guest who checks in would get. */
     int nextPaddle() {
-        return Stream.concat(entered.stream(), phones.stream().map(GuestView::paddle)).reduce(500, Math::max) + 1;
+        return Stream.concat(entered.stream(), phones.stream().map(GuestView::paddle))
+                        .reduce(500, Math::max)
+                + 1;
     }
 
     Ledger ledger() {

@@ -1,13 +1,14 @@
 package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.gavel.protocol.auction.HistoryQuery;
-import org.gavel.protocol.auction.HistoryPage;
-import org.gavel.protocol.auction.LotState;
-import org.gavel.protocol.auction.AuctionState;
-import org.gavel.protocol.identity.Uid;
+
 import java.util.HashSet;
 import java.util.Set;
+import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.HistoryPage;
+import org.gavel.protocol.auction.HistoryQuery;
+import org.gavel.protocol.auction.LotState;
+import org.gavel.protocol.identity.Uid;
 
 /** Checks that a stranger's view of a lot's history shows no amount that gives its maximum away. */
 final class SecretMaxima {
@@ -32,7 +33,8 @@ final class SecretMaxima {
     void check(AuctionState sale) {
         LotState lot = sale.lot(number).orElseThrow();
         if (lot.maximumCents() > lot.standing().priceCents()) {
-            HistoryPage page = sale.history().page(HistoryQuery.of("", number), STRANGER, false, HistoryPage.Status.OVER, 0);
+            HistoryPage page =
+                    sale.history().page(HistoryQuery.of("", number), STRANGER, false, HistoryPage.Status.OVER, 0);
             assertThat(page.lines())
                     .as("no public line reveals the maximum of %d on lot %s", lot.maximumCents(), number)
                     .noneMatch(line -> line.seq() > offeredAtSeq

@@ -1,11 +1,10 @@
 package org.gavel.node.server;
 
-import org.gavel.protocol.ledger.Change;
-import java.util.function.Function;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.state.directory.DirectoryEntry;
@@ -13,6 +12,7 @@ import org.gavel.node.server.state.directory.ResultLimits;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.client.NewItem;
 import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.web.EventChange;
@@ -135,7 +135,7 @@ class SingleAuctionBillsTest {
         assertThat(billOf("Ada").currency()).isEqualTo("£");
     }
 
-private void addItem(String id, String currency) {
+    private void addItem(String id, String currency) {
         await(desk.client.items().add(new NewItem(id, id, null, 5_00, 1_00, null, null, currency)));
     }
 

@@ -1,30 +1,31 @@
 package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import org.gavel.protocol.host.simulation.Faults;
-import org.gavel.node.client.prompts.DataLossWarning;
-import org.gavel.node.cli.output.Tables;
-import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.auction.BidKind;
-import org.gavel.protocol.client.ClusterStatus;
-import org.gavel.protocol.client.AuctionList;
-import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.auction.Standing;
-import org.gavel.node.server.SimulatedCluster.Running;
-import org.gavel.node.server.SimulatedCluster.Bidder;
-import java.util.stream.LongStream;
-import java.util.stream.IntStream;
-import java.util.SplittableRandom;
-import java.util.Objects;
+
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.Set;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.gavel.node.cli.output.Tables;
+import org.gavel.node.client.prompts.DataLossWarning;
+import org.gavel.node.server.SimulatedCluster.Bidder;
+import org.gavel.node.server.SimulatedCluster.Running;
+import org.gavel.protocol.auction.BidKind;
+import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.Standing;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionList;
+import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.host.simulation.Faults;
+import org.gavel.protocol.identity.Uid;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that readers are shown only committed prices, and the further stored bids apart from them. */
 @Tag("full")
@@ -56,7 +57,7 @@ class UnconfirmedBidsTest {
         cluster.sellLamp(6, 3_600_000, ada);
         assertThat(cluster.bid(ada, LAMP, 190_00).accepted()).isTrue();
         cluster.await("three complete replicas", () -> cluster.isWhole(LAMP), 10_000);
-auctioneer = cluster.active(LAMP);
+        auctioneer = cluster.active(LAMP);
         return ada;
     }
 
@@ -82,16 +83,20 @@ auctioneer = cluster.active(LAMP);
         Uid prof = Uid.parseHex(lamp.copies().unconfirmed().bidderId());
 
         assertThat(Shown.of(lamp)).isEqualTo(new Shown(190_00, "Ada", 1));
-        assertThat(Tables.status(status, List.of())).contains("1 more bid is stored but not confirmed: 200.00 by Prof.");
-        assertThat(Tables.status(status, List.of(), prof)).anyMatch(line -> line.endsWith("by you. Your bid waits for a quorum."));
-        assertThat(DataLossWarning.beforeRelease("lamp", status.auctions())).contains("190.00 by Ada", "200.00 by Prof");
+        assertThat(Tables.status(status, List.of()))
+                .contains("1 more bid is stored but not confirmed: 200.00 by Prof.");
+        assertThat(Tables.status(status, List.of(), prof))
+                .anyMatch(line -> line.endsWith("by you. Your bid waits for a quorum."));
+        assertThat(DataLossWarning.beforeRelease("lamp", status.auctions()))
+                .contains("190.00 by Ada", "200.00 by Prof");
     }
 
     @Test
     void shouldNameNoAmountOfAStoredMaximum() {
         bidWithoutFollowers(BidKind.MAXIMUM);
 
-        assertThat(status().auctions().get(0).unconfirmedSentence("")).isEqualTo("1 more bid is stored but not confirmed: a bid by Prof.");
+        assertThat(status().auctions().get(0).unconfirmedSentence(""))
+                .isEqualTo("1 more bid is stored but not confirmed: a bid by Prof.");
     }
 
     @Test
@@ -146,18 +151,25 @@ auctioneer = cluster.active(LAMP);
             Bidder bidder = bidders.get(random.nextInt(bidders.size()));
             bidder.client.say(LAMP, SaleWord.bid(isMaximum ? BidKind.MAXIMUM : BidKind.BID, "", cents, 0));
             cluster.run(random.nextInt(5_000));
-            (random.nextBoolean() ? bidder.client.status().thenApply(ClusterStatus::auctions) : reader.client.list().thenApply(AuctionList::auctions))
-                    .thenAccept(auctions -> auctions.stream().filter(AuctionInfo::isReported).forEach(info -> {
-                        shown.add(info);
-                        if (!committed.contains(Shown.of(info))) {
-                            untrue.add(Shown.of(info) + " at " + cluster.net.nowMs());
-                        }
-                    }));
+            (random.nextBoolean()
+                            ? bidder.client.status().thenApply(ClusterStatus::auctions)
+                            : reader.client.list().thenApply(AuctionList::auctions))
+                    .thenAccept(auctions -> auctions.stream()
+                            .filter(AuctionInfo::isReported)
+                            .forEach(info -> {
+                                shown.add(info);
+                                if (!committed.contains(Shown.of(info))) {
+                                    untrue.add(Shown.of(info) + " at " + cluster.net.nowMs());
+                                }
+                            }));
         }
         cluster.run(10_000);
 
-        assertThat(untrue).as("what was shown before any replica had it as committed").isEmpty();
-        assertThat(shown).isNotEmpty().noneMatch(info -> info.unconfirmedSentence("").contains(".07 "));
+        assertThat(untrue)
+                .as("what was shown before any replica had it as committed")
+                .isEmpty();
+        assertThat(shown).isNotEmpty().noneMatch(info -> info.unconfirmedSentence("")
+                .contains(".07 "));
     }
 
     /** A replica applies only committed entries. */
@@ -166,7 +178,8 @@ auctioneer = cluster.active(LAMP);
         cluster.net.afterStep(() -> cluster.nodes.stream()
                 .map(node -> cluster.group(node, LAMP))
                 .filter(Objects::nonNull)
-                .forEach(replica -> committed.add(Shown.of(replica.machine().state().standing()))));
+                .forEach(replica ->
+                        committed.add(Shown.of(replica.machine().state().standing()))));
         return committed;
     }
 
@@ -174,11 +187,17 @@ auctioneer = cluster.active(LAMP);
         Running one = cluster.nodes.get(random.nextInt(cluster.nodes.size()));
         auctioneer = Objects.requireNonNullElse(cluster.active(LAMP), one);
         switch (random.nextInt(12)) {
-            case 0 -> cluster.net.partition(List.of(auctioneer.host, one.host),
-                    cluster.nodes.stream().filter(node -> node != auctioneer && node != one).map(node -> node.host).toList());
+            case 0 ->
+                cluster.net.partition(
+                        List.of(auctioneer.host, one.host),
+                        cluster.nodes.stream()
+                                .filter(node -> node != auctioneer && node != one)
+                                .map(node -> node.host)
+                                .toList());
             case 1 -> cluster.followers(LAMP).forEach(node -> node.host.pause(random.nextInt(20_000)));
             case 2 -> cluster.followers(LAMP).forEach(node -> node.host.crash());
-            case 3 -> cluster.alive().stream().filter(node -> random.nextInt(4) > 0).forEach(node -> node.host.powerOff());
+            case 3 ->
+                cluster.alive().stream().filter(node -> random.nextInt(4) > 0).forEach(node -> node.host.powerOff());
             case 4, 5, 6, 7 -> {
                 cluster.net.heal();
                 List.copyOf(cluster.nodes).stream()

@@ -1,7 +1,5 @@
 package org.gavel.protocol.auction;
 
-import java.util.stream.Collectors;
-import java.util.Set;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -14,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.HistoryLine.Person;
 import org.gavel.protocol.identity.Uid;
@@ -212,13 +211,14 @@ public final class BidHistory {
     }
 
     /**
-     * Returns the amount of the bid or purchase that somebody typed in this entry. It returns nothing if the entry set a
-     * maximum, or if it has been taken back.
+     * Returns the amount of the bid or purchase that somebody typed in this entry. It returns nothing if the entry set
+     * a maximum, or if it has been taken back.
      */
     public OptionalLong typedCents(String number, long entryIndex) {
         return find(number).stream()
                 .flatMap(lot -> lot.lines().stream())
-                .filter(line -> line.seq() == entryIndex && !line.struck() && line.source() != HistoryLine.Source.MAXIMUM)
+                .filter(line ->
+                        line.seq() == entryIndex && !line.struck() && line.source() != HistoryLine.Source.MAXIMUM)
                 .filter(line -> line.kind() == HistoryLine.Kind.BID || line.kind() == HistoryLine.Kind.PURCHASE)
                 .mapToLong(HistoryLine::amountCents)
                 .findFirst();
@@ -259,7 +259,9 @@ public final class BidHistory {
         }
         return new HistoryPage(
                 query,
-                isStaff ? lines.subList(first, lines.size()) : withPublicAmounts(lines.subList(first, lines.size()), reader),
+                isStaff
+                        ? lines.subList(first, lines.size())
+                        : withPublicAmounts(lines.subList(first, lines.size()), reader),
                 first > 0,
                 seq,
                 lineage + 2 * revision + (isStaff ? 1 : 0),
@@ -304,23 +306,30 @@ public final class BidHistory {
 
     /** The line of an undo names the amount that it took back, which others may see only if that bid is public. */
     private List<HistoryLine> withPublicAmounts(List<HistoryLine> lines, Uid reader) {
-        Map<String, Set<Long>> amounts = new HashMap<>();
+        Map<String, Map<Amount, Boolean>> isPublic = new HashMap<>();
         return lines.stream()
                 .map(line -> line.kind() == HistoryLine.Kind.UNDO
                                 && line.amountCents() > 0
                                 && (reader.isNobody() || !line.bidder().id().equals(reader))
-                                && !amounts.computeIfAbsent(line.lot(), this::publicAmounts).contains(line.amountCents())
+                                && !isPublic.computeIfAbsent(line.lot(), this::publicity)
+                                        .getOrDefault(Amount.of(line), false)
                         ? line.withoutAmount()
                         : line)
                 .toList();
     }
 
-    private Set<Long> publicAmounts(String number) {
+    private record Amount(Uid bidder, long cents) {
+        static Amount of(HistoryLine line) {
+            return new Amount(line.bidder().id(), line.amountCents());
+        }
+    }
+
+    /** Returns for each amount of each bidder whether all its lines are public. */
+    private Map<Amount, Boolean> publicity(String number) {
         return find(number).stream()
                 .flatMap(lot -> lot.lines().stream())
-                .filter(line -> line.kind() != HistoryLine.Kind.UNDO && !line.isPrivate())
-                .map(HistoryLine::amountCents)
-                .collect(Collectors.toSet());
+                .filter(line -> line.kind() != HistoryLine.Kind.UNDO)
+                .collect(Collectors.toMap(Amount::of, line -> !line.isPrivate(), Boolean::logicalAnd));
     }
 
     /** To a rival, the bid that a new maximum places must look like a plain one. */

@@ -124,7 +124,9 @@ public record HistoryLine(
      * of a maximum, which shows how far that maximum or a rival's goes.
      */
     public boolean isPrivate() {
-        return kind.isPrivate() || Strikes.revealsMaximum(this) || kind == Kind.BID && struck && source == Source.MAXIMUM;
+        return kind.isPrivate()
+                || Strikes.revealsMaximum(this)
+                || kind == Kind.BID && struck && source == Source.MAXIMUM;
     }
 
     /** Returns this line under other names, such as those of the guest list. */

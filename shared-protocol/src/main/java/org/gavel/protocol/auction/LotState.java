@@ -32,7 +32,8 @@ public record LotState(
         List<Lead> earlier,
         RunnerUp runnerUp,
         long maximumCents,
-        Purchases purchases, boolean isCountPartial) {
+        Purchases purchases,
+        boolean isCountPartial) {
     /** Before {@link RuleSet#FORMAT_19}, an undo returned to one of these. Clients still list them as recent bids. */
     static final int EARLIER_MAX = 3;
 
@@ -47,7 +48,16 @@ public record LotState(
     }
 
     /** Creates the state of a lot whose count of bids is exact. */
-    public LotState(SaleLot lot, LotPhase phase, Standing standing, CommandId leadingBid, int calls, List<Lead> earlier, RunnerUp runnerUp, long maximumCents, Purchases purchases) {
+    public LotState(
+            SaleLot lot,
+            LotPhase phase,
+            Standing standing,
+            CommandId leadingBid,
+            int calls,
+            List<Lead> earlier,
+            RunnerUp runnerUp,
+            long maximumCents,
+            Purchases purchases) {
         this(lot, phase, standing, leadingBid, calls, earlier, runnerUp, maximumCents, purchases, false);
     }
 
@@ -90,12 +100,31 @@ public record LotState(
         RunnerUp second = effect.loser().bidder().isNobody() ? runnerUp : effect.loser();
         Standing now = effect.after().withEnd(endsAtMs);
         return new LotState(
-                lot, phase, now, leading, 0, historyWithPresent(), second, effect.maximumCents(), purchases, isCountPartial);
+                lot,
+                phase,
+                now,
+                leading,
+                0,
+                historyWithPresent(),
+                second,
+                effect.maximumCents(),
+                purchases,
+                isCountPartial);
     }
 
     /** Returns the lot after a clerk has changed the high bidder's maximum without placing a bid. It can be undone. */
     LotState withClerksMaximum(long cents) {
-        return new LotState(lot, phase, standing, leadingBid, calls, historyWithPresent(), runnerUp, cents, purchases, isCountPartial);
+        return new LotState(
+                lot,
+                phase,
+                standing,
+                leadingBid,
+                calls,
+                historyWithPresent(),
+                runnerUp,
+                cents,
+                purchases,
+                isCountPartial);
     }
 
     private List<Lead> historyWithPresent() {
@@ -132,7 +161,17 @@ public record LotState(
         Lead lead = earlier.get(0);
         Standing now = lead.standing().withEnd(standing.endsAtMs());
         List<Lead> rest = earlier.subList(1, earlier.size());
-        return new LotState(lot, phase, now, lead.bid(), 0, rest, lead.runnerUp(), maximumAfterUndo(lead), purchases, isCountPartial);
+        return new LotState(
+                lot,
+                phase,
+                now,
+                lead.bid(),
+                0,
+                rest,
+                lead.runnerUp(),
+                maximumAfterUndo(lead),
+                purchases,
+                isCountPartial);
     }
 
     /** A bidder who stays winning may have changed the maximum since, and must not be held to a higher one. */
@@ -148,7 +187,8 @@ public record LotState(
     }
 
     LotState withMaximum(long cents) {
-        return new LotState(lot, phase, standing, leadingBid, calls, earlier, runnerUp, cents, purchases, isCountPartial);
+        return new LotState(
+                lot, phase, standing, leadingBid, calls, earlier, runnerUp, cents, purchases, isCountPartial);
     }
 
     /** Returns this lot without any maximum, including those in its undo history. */
@@ -164,7 +204,8 @@ public record LotState(
                         : one)
                 .toList();
         long keptCents = ofBidder.test(standing.leader()) ? 0 : maximumCents;
-        return new LotState(lot, phase, standing, leadingBid, calls, leads, runnerUp, keptCents, purchases, isCountPartial);
+        return new LotState(
+                lot, phase, standing, leadingBid, calls, leads, runnerUp, keptCents, purchases, isCountPartial);
     }
 
     /** Returns the bidders who have a maximum on this lot or in its undo history. */
@@ -196,7 +237,8 @@ public record LotState(
     }
 
     LotState withPurchases(Purchases other) {
-        return new LotState(lot, phase, standing, leadingBid, calls, earlier, runnerUp, maximumCents, other, isCountPartial);
+        return new LotState(
+                lot, phase, standing, leadingBid, calls, earlier, runnerUp, maximumCents, other, isCountPartial);
     }
 
     LotState withPhase(LotPhase other) {
@@ -209,15 +251,18 @@ public record LotState(
                 earlier,
                 runnerUp,
                 maximumCents,
-                purchases, isCountPartial);
+                purchases,
+                isCountPartial);
     }
 
     LotState withCalls(int number) {
-        return new LotState(lot, phase, standing, leadingBid, number, earlier, runnerUp, maximumCents, purchases, isCountPartial);
+        return new LotState(
+                lot, phase, standing, leadingBid, number, earlier, runnerUp, maximumCents, purchases, isCountPartial);
     }
 
     LotState withLot(SaleLot other) {
-        return new LotState(other, phase, standing, leadingBid, calls, earlier, runnerUp, maximumCents, purchases, isCountPartial);
+        return new LotState(
+                other, phase, standing, leadingBid, calls, earlier, runnerUp, maximumCents, purchases, isCountPartial);
     }
 
     LotState withEnd(long endsAtMs) {
@@ -225,7 +270,8 @@ public record LotState(
     }
 
     LotState withStanding(Standing other) {
-        return new LotState(lot, phase, other, leadingBid, calls, earlier, runnerUp, maximumCents, purchases, isCountPartial);
+        return new LotState(
+                lot, phase, other, leadingBid, calls, earlier, runnerUp, maximumCents, purchases, isCountPartial);
     }
 
     LotState withLeaderName(Uid leader, String name) {
@@ -248,7 +294,8 @@ public record LotState(
                                 .toList(),
                         runnerUp,
                         maximumCents,
-                        purchases, isCountPartial);
+                        purchases,
+                        isCountPartial);
     }
 
     private static Standing named(Standing standing, Uid leader, String name) {
@@ -269,7 +316,9 @@ public record LotState(
                         ? replayed.earlier.stream().map(this::withKnownId).toList()
                         : List.of(),
                 replayed.runnerUp,
-                replayed.maximumCents, purchases, isPartial);
+                replayed.maximumCents,
+                purchases,
+                isPartial);
     }
 
     /** A replayed command keeps its ID if this state still has it, because its sender may be waiting for the answer. */
@@ -286,7 +335,17 @@ public record LotState(
     LotState settled() {
         return earlier.isEmpty()
                 ? this
-                : new LotState(lot, phase, standing, leadingBid, calls, List.of(), runnerUp, maximumCents, purchases, isCountPartial);
+                : new LotState(
+                        lot,
+                        phase,
+                        standing,
+                        leadingBid,
+                        calls,
+                        List.of(),
+                        runnerUp,
+                        maximumCents,
+                        purchases,
+                        isCountPartial);
     }
 
     /** Returns true if the highest bid reaches the reserve, or if anybody has bought at the fixed price. */
@@ -303,7 +362,9 @@ public record LotState(
         return Json.add(
                 json,
                 "calls",
-                calls > 0 ? calls : null, "bidsAtLeast", isCountPartial ? true : null,
+                calls > 0 ? calls : null,
+                "bidsAtLeast",
+                isCountPartial ? true : null,
                 "earlier",
                 earlier.isEmpty() ? null : Json.array(earlier, one -> write(one, new JsonObject())));
     }
@@ -349,7 +410,9 @@ public record LotState(
                 json.numberOr("calls", 0L).intValue(),
                 json.list("earlier", EARLIER_MAX, one -> readLead(one, endsAtMs)),
                 now.runnerUp(),
-                now.maximumCents(), Purchases.fromJson(json), json.flagOr("bidsAtLeast", false));
+                now.maximumCents(),
+                Purchases.fromJson(json),
+                json.flagOr("bidsAtLeast", false));
     }
 
     private static Lead readLead(JsonFields json, long endsAtMs) throws MalformedException {

@@ -70,7 +70,11 @@ record ReplayedCorrection(LotState lot, List<HistoryLine> lines, ReplayNotes not
                 .findFirst()
                 .map(first -> first.seq() > gapSeq && !notes.hasDroppedCommandsOf(guest.uid())
                         ? result(replay(rest, first.seq()), unexplainedBids(whole()), lot.isCountPartial(), null)
-                        : result(replay(rest, 0), notes.droppedBidsExceptOf(guest.uid()), notes.hasDroppedCommandsExceptOf(guest.uid()), null));
+                        : result(
+                                replay(rest, 0),
+                                notes.droppedBidsExceptOf(guest.uid()),
+                                notes.hasDroppedCommandsExceptOf(guest.uid()),
+                                null));
     }
 
     private LotReplay whole() {
@@ -88,7 +92,10 @@ record ReplayedCorrection(LotState lot, List<HistoryLine> lines, ReplayNotes not
 
     private Result result(LotReplay replay, long droppedBids, boolean isPartial, Undone undone) {
         long bids = replay.lot().standing().bids();
-        return new Result(lot.withBidsOf(replay.lot(), bids == 0 ? 0 : bids + droppedBids, isPartial && bids > 0), replay.lines(), undone);
+        return new Result(
+                lot.withBidsOf(replay.lot(), bids == 0 ? 0 : bids + droppedBids, isPartial && bids > 0),
+                replay.lines(),
+                undone);
     }
 
     /** Names the highest bid that the command has placed for its sender, which everybody has seen. */

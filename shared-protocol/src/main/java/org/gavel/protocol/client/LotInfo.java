@@ -55,7 +55,9 @@ public record LotInfo(
         Long buyNowCents,
         Long maximumCents,
         Long valueCents,
-        FixedPriceInfo fixedPrice, Boolean bidsAtLeast) implements DescribedLot {
+        FixedPriceInfo fixedPrice,
+        Boolean bidsAtLeast)
+        implements DescribedLot {
     /**
      * A bid and who made it.
      *
@@ -70,8 +72,45 @@ public record LotInfo(
     }
 
     /** Creates a lot whose count of bids is exact. */
-    public LotInfo(String lot, LotTexts texts, String state, Boolean reserveMet, long priceCents, long minimumCents, long bids, String leader, String leaderName, int paddle, int calls, long endsAtMs, Bid runnerUp, long soldAtMs, Long buyNowCents, Long maximumCents, Long valueCents, FixedPriceInfo fixedPrice) {
-        this(lot, texts, state, reserveMet, priceCents, minimumCents, bids, leader, leaderName, paddle, calls, endsAtMs, runnerUp, soldAtMs, buyNowCents, maximumCents, valueCents, fixedPrice, null);
+    public LotInfo(
+            String lot,
+            LotTexts texts,
+            String state,
+            Boolean reserveMet,
+            long priceCents,
+            long minimumCents,
+            long bids,
+            String leader,
+            String leaderName,
+            int paddle,
+            int calls,
+            long endsAtMs,
+            Bid runnerUp,
+            long soldAtMs,
+            Long buyNowCents,
+            Long maximumCents,
+            Long valueCents,
+            FixedPriceInfo fixedPrice) {
+        this(
+                lot,
+                texts,
+                state,
+                reserveMet,
+                priceCents,
+                minimumCents,
+                bids,
+                leader,
+                leaderName,
+                paddle,
+                calls,
+                endsAtMs,
+                runnerUp,
+                soldAtMs,
+                buyNowCents,
+                maximumCents,
+                valueCents,
+                fixedPrice,
+                null);
     }
 
     /** Creates a lot without a stated value or a fixed price. */
@@ -263,7 +302,9 @@ public record LotInfo(
                 state.phase() == LotPhase.SOLD ? state.standing().endsAtMs() : 0,
                 orNull(state.buyNowOffer(terms)),
                 orNull(state.maximumOf(reader)),
-                orNull(state.lot().valueCents()), fixedPrice, state.isCountPartial() ? true : null);
+                orNull(state.lot().valueCents()),
+                fixedPrice,
+                state.isCountPartial() ? true : null);
     }
 
     /** Returns this lot with names for a high bidder, a runner-up and buyers who have none. */
@@ -294,7 +335,8 @@ public record LotInfo(
                 buyNowCents,
                 maximumCents,
                 valueCents,
-                fixedPrice == null ? null : fixedPrice.withGuestNames(guests), bidsAtLeast);
+                fixedPrice == null ? null : fixedPrice.withGuestNames(guests),
+                bidsAtLeast);
     }
 
     private static Long orNull(long cents) {

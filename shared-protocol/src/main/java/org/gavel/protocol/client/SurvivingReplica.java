@@ -10,8 +10,8 @@ import org.gavel.protocol.text.Money;
  * @param node the node that has the replica
  * @param epoch the epoch of the replica's last entry, or of a later recovery that the replica lacks
  * @param bids the number of accepted bids in the replica
- * @param lastBid the outcome of the last of them, unless there is none, it was taken back, a snapshot has replaced
- *     it, or it is a maximum that is not known to be committed
+ * @param lastBid the outcome of the last of them, unless there is none, it was taken back, a snapshot has replaced it,
+ *     or it is a maximum that is not known to be committed
  * @param currency the currency of a sale, or an empty string
  */
 public record SurvivingReplica(

@@ -3,8 +3,8 @@ package org.gavel.protocol.client;
 import org.gavel.protocol.text.Money;
 
 /**
- * The bids that a replica has stored, and that are not known to be committed. They may be accepted or rejected once
- * the auction has a quorum again, so they are no part of its price, its leader or its count.
+ * The bids that a replica has stored, and that are not known to be committed. They may be accepted or rejected once the
+ * auction has a quorum again, so they are no part of its price, its leader or its count.
  *
  * @param bids how many commands there are that would place a bid or buy something
  * @param amountCents the amount of the last one, or null if it could reveal a maximum or has been taken back
@@ -25,8 +25,12 @@ public record UnconfirmedBids(
         boolean isOwn = bidderId.equals(readerId);
         String last = (amountCents == null ? "a bid" : Money.display(amountCents, currency))
                 + (lot == null ? "" : " for lot " + lot) + " by " + (isOwn ? "you" : bidder);
-        return bids + (confirmedBids > 0 ? " more" : "")
-                + (bids == 1 ? " bid is stored but not confirmed: " : " bids are stored but not confirmed; the last is ")
-                + last + (isOwn ? ". Your bid waits for a quorum." : ".");
+        return bids
+                + (confirmedBids > 0 ? " more" : "")
+                + (bids == 1
+                        ? " bid is stored but not confirmed: "
+                        : " bids are stored but not confirmed; the last is ")
+                + last
+                + (isOwn ? ". Your bid waits for a quorum." : ".");
     }
 }

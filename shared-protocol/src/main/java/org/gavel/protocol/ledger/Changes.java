@@ -1,7 +1,7 @@
 package org.gavel.protocol.ledger;
 
-import java.util.Objects;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.gavel.protocol.ledger.LedgerException.Kind;

@@ -50,7 +50,11 @@ public final class EntryJson {
                     "hammer",
                     toJson(it.hammer()),
                     "buyer",
-                    it.buyer() == null ? null : toJson(it.buyer()), "priceCents", it.priceCents(), "secondChance", it.secondChance());
+                    it.buyer() == null ? null : toJson(it.buyer()),
+                    "priceCents",
+                    it.priceCents(),
+                    "secondChance",
+                    it.secondChance());
         } else if (change instanceof Change.Voiding it) {
             return Json.object("kind", "void", "hammer", toJson(it.hammer()));
         } else if (change instanceof Change.PaperBid it) {
@@ -136,7 +140,8 @@ public final class EntryJson {
         String kind = json.text("kind", TEXT_CHARS_MAX);
         Change change =
                 switch (kind) {
-                    case "correction" -> correction(only(json, "kind", "hammer", "buyer", "priceCents", "secondChance"));
+                    case "correction" ->
+                        correction(only(json, "kind", "hammer", "buyer", "priceCents", "secondChance"));
                     case "void" -> new Change.Voiding(hammer(only(json, "kind", "hammer")));
                     case "paper-bid" ->
                         new Change.PaperBid(
@@ -175,7 +180,8 @@ public final class EntryJson {
         return new Change.Correction(
                 hammer(json),
                 json.has("buyer") ? bidder(json, "buyer") : null,
-                json.has("priceCents") ? number(json, "priceCents", 0, Money.AMOUNT_CENTS_MAX) : null, json.has("secondChance") ? json.flagOr("secondChance", false) : null);
+                json.has("priceCents") ? number(json, "priceCents", 0, Money.AMOUNT_CENTS_MAX) : null,
+                json.has("secondChance") ? json.flagOr("secondChance", false) : null);
     }
 
     private static Change.NewName newName(JsonFields json) throws MalformedException {

@@ -1,10 +1,10 @@
 package org.gavel.protocol.ledger;
 
-import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.gavel.protocol.auction.HistoryLine;
@@ -127,7 +127,9 @@ public final class SecondChances {
             // An old bid above the hammer price is a paper bid that wins after all, unless it is offered in turn.
             boolean isWinningBid = correction.secondChance() != null
                     ? !isOffered
-                    : !isOldBid || !isSecondChance && next.cents() > correction.hammer().priceCents();
+                    : !isOldBid
+                            || !isSecondChance
+                                    && next.cents() > correction.hammer().priceCents();
             dismissBuyer(isWinningBid && next.cents() > buyer.cents() && !isVoided);
             isSecondChance = isOffered;
             declinedBills.remove(billOf(next));

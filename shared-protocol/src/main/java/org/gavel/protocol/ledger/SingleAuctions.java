@@ -1,11 +1,11 @@
 package org.gavel.protocol.ledger;
 
-import java.util.function.Predicate;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -36,7 +36,12 @@ public final class SingleAuctions {
                 .toList();
         return currency.isEmpty()
                 ? inLab(recorded, known, entries, guests)
-                : moved(idsOf(known, one -> one.single() && !recorded.containsKey(one.saleId())), currency, known, entries, guests);
+                : moved(
+                        idsOf(known, one -> one.single() && !recorded.containsKey(one.saleId())),
+                        currency,
+                        known,
+                        entries,
+                        guests);
     }
 
     private static Set<String> idsOf(List<SaleResult> sales, Predicate<SaleResult> isWanted) {
@@ -58,7 +63,9 @@ public final class SingleAuctions {
         if (first.isEmpty() || plain.isEmpty()) {
             return sales;
         }
-        if (sales.stream().anyMatch(one -> !plain.contains(one.saleId()) && !Amount.currencyKey(one.currency()).equals(Amount.currencyKey(first)))) {
+        if (sales.stream()
+                .anyMatch(one -> !plain.contains(one.saleId())
+                        && !Amount.currencyKey(one.currency()).equals(Amount.currencyKey(first)))) {
             Ledger apart = Ledger.of(sales, entries, guests);
             plain.retainAll(apart.bills().stream()
                     .filter(bill -> bill.currency().isEmpty() && surplusCents(apart, bill.guest(), first) > 0)
@@ -74,7 +81,11 @@ public final class SingleAuctions {
      * a currency stays as it is, or its buyer would be asked to pay again.
      */
     private static List<SaleResult> moved(
-            Set<String> singles, String currency, List<SaleResult> sales, List<LedgerEntry> entries, List<CheckedIn> guests) {
+            Set<String> singles,
+            String currency,
+            List<SaleResult> sales,
+            List<LedgerEntry> entries,
+            List<CheckedIn> guests) {
         if (singles.isEmpty()) {
             return sales;
         }
@@ -149,7 +160,8 @@ public final class SingleAuctions {
                 one.saleId(),
                 one.title(),
                 currency,
-                one.premiumPermille(), one.single(),
+                one.premiumPermille(),
+                one.single(),
                 one.finished(),
                 one.bidders(),
                 one.lots());

@@ -1,7 +1,6 @@
 package org.gavel.protocol.text;
 
 import java.text.DecimalFormatSymbols;
-import java.util.stream.Stream;
 import java.util.Collections;
 import java.util.Currency;
 import java.util.Locale;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Recognises currencies. A currency must be distinguished from a suffix that changes the amount, such as {@code 5k},
@@ -46,7 +46,8 @@ final class Currencies {
 
     /** Words that the JDK's table does not have, with the sign or code that it has for them. */
     private static final Map<String, String> SIGNS = Map.of(
-            "DOLLAR", "$", "DOLLARS", "$", "POUND", "GBP", "POUNDS", "GBP", "FRANC", "CHF", "FRANCS", "CHF", "FRANKEN", "CHF", "FR", "CHF", "SFR", "CHF", "US$", "USD");
+            "DOLLAR", "$", "DOLLARS", "$", "POUND", "GBP", "POUNDS", "GBP", "FRANC", "CHF", "FRANCS", "CHF", "FRANKEN",
+            "CHF", "FR", "CHF", "SFR", "CHF", "US$", "USD");
 
     /** Loads the JDK's table of currencies only when a bill needs it. */
     private static final class WithoutDecimals {
@@ -77,7 +78,8 @@ final class Currencies {
     private static Set<String> codesOf(String currency) {
         String typed = key(currency).replace(".", "");
         String wanted = SIGNS.getOrDefault(typed, typed);
-        if (Currency.getAvailableCurrencies().stream().anyMatch(one -> one.getCurrencyCode().equals(wanted))) {
+        if (Currency.getAvailableCurrencies().stream()
+                .anyMatch(one -> one.getCurrencyCode().equals(wanted))) {
             return Set.of(wanted);
         }
         return Stream.of(Locale.getAvailableLocales())

@@ -1,8 +1,8 @@
 package org.gavel.protocol.wire;
 
-import org.gavel.protocol.identity.Uid;
-import java.util.OptionalLong;
 import java.util.List;
+import java.util.OptionalLong;
+import org.gavel.protocol.identity.Uid;
 
 /**
  * What a replica has stored after the last entry that it knows to be committed.
@@ -12,12 +12,7 @@ import java.util.List;
  * @param lastBid the last of them, or null
  */
 public record LogTail(
-        long committedIndex,
-        long lastEpoch,
-        long lastIndex,
-        long bids,
-        List<Long> latestIndexes,
-        @OrNull Bid lastBid) {
+        long committedIndex, long lastEpoch, long lastIndex, long bids, List<Long> latestIndexes, @OrNull Bid lastBid) {
     /** This many keep a report within one datagram. */
     public static final int INDEXES_MAX = 16;
 

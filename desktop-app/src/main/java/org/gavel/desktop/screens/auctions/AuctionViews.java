@@ -196,7 +196,8 @@ final class AuctionViews {
 
     /** Explains a delay in a bidder's terms. The protocol's own notice appears beside the auction's state. */
     static String delayMessage(BoardEntry entry, ClusterView view) {
-        String unconfirmed = PlainText.line(entry.info().unconfirmedSentence(entry.sale().userId()));
+        String unconfirmed =
+                PlainText.line(entry.info().unconfirmedSentence(entry.sale().userId()));
         return (unconfirmed + " " + causeOfDelay(entry, view)).strip();
     }
 

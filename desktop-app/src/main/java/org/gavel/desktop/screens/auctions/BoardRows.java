@@ -180,7 +180,9 @@ final class BoardRows {
             return !newer ? Mine.JOINED : row.mine().isHighBidder() ? row.mine() : Mine.LEADING;
         }
         if (!newer && (info.leaderId() == null || single.isUser(info.leaderId()))) {
-            return hasBid || single.user().isPresent() ? Mine.JOINED : Mine.NOTHING; // The missing bid may be the user's.
+            return hasBid || single.user().isPresent()
+                    ? Mine.JOINED
+                    : Mine.NOTHING; // The missing bid may be the user's.
         }
         return hasBid ? Mine.OUTBID : single.user().isPresent() ? Mine.JOINED : Mine.NOTHING;
     }

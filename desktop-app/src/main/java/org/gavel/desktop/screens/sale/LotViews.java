@@ -67,7 +67,9 @@ final class LotViews {
                 corrected.isPresent() ? "Corrected price" : lot.isSold() ? "Hammer price" : caption,
                 money.format(corrected.orElse(lot.priceCents())),
                 lot.bids(),
-                lot.buyNowCents() == null ? "" : money.format(lot.buyNowCents()), "", lot.isCountPartial());
+                lot.buyNowCents() == null ? "" : money.format(lot.buyNowCents()),
+                "",
+                lot.isCountPartial());
     }
 
     private static ItemView.Listing listing(LotRow row, ItemView.Clock clock) {

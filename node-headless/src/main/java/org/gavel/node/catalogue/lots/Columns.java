@@ -648,7 +648,10 @@ final class Columns {
             String addOne = "add one, such as: " + kind.exampleHeader() + "; or " + remedy;
             UnknownHeader.in(rows)
                     .ifPresentOrElse(
-                            row -> ask("has no header row with known words, but begins with " + row.quoted(), row.remedy(asked.get(0).index(), meaning, advice) + "; otherwise " + addOne, asked),
+                            row -> ask(
+                                    "has no header row with known words, but begins with " + row.quoted(),
+                                    row.remedy(asked.get(0).index(), meaning, advice) + "; otherwise " + addOne,
+                                    asked),
                             () -> ask("has no header row", addOne, asked));
         } else {
             ask(

@@ -51,7 +51,9 @@ final class SurplusCells {
     boolean mayBeShifted(Row row) {
         List<Row.Cell> cells = row.cells();
         return cells.stream().skip(width).anyMatch(cell -> !cell.isEmpty())
-                || columns.table().separator() != '\t' && cells.size() > regularWidth && IntStream.range(0, width - 1).anyMatch(i -> mayBeSplit(row, i));
+                || columns.table().separator() != '\t'
+                        && cells.size() > regularWidth
+                        && IntStream.range(0, width - 1).anyMatch(i -> mayBeSplit(row, i));
     }
 
     /** One surplus cell is just what a split leaves, so then any two values may be the halves, as in 'Port, 1985'. */

@@ -1,10 +1,10 @@
 package org.gavel.node.catalogue.lots;
 
-import org.gavel.node.catalogue.lots.table.Row;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.List;
+import org.gavel.node.catalogue.lots.table.Row;
 
 /** The first row of a table in which no header was found, if it may be one whose words are not known. */
 record UnknownHeader(Row row) {
@@ -14,9 +14,12 @@ record UnknownHeader(Row row) {
     private static final int NAME_CHARS_MAX = 40;
 
     static Optional<UnknownHeader> in(List<Row> rows) {
-        List<Row> filled = rows.stream().filter(row -> row.filled() > 0).limit(2).toList();
+        List<Row> filled =
+                rows.stream().filter(row -> row.filled() > 0).limit(2).toList();
         return filled.size() == 2
-                        && filled.get(0).cells().stream().noneMatch(cell -> Content.isNumber(cell) || cell.text().length() > NAME_CHARS_MAX)
+                        && filled.get(0).cells().stream()
+                                .noneMatch(cell ->
+                                        Content.isNumber(cell) || cell.text().length() > NAME_CHARS_MAX)
                 ? Optional.of(new UnknownHeader(filled.get(0)))
                 : Optional.empty();
     }
@@ -31,7 +34,9 @@ record UnknownHeader(Row row) {
 
     /** Says how to have the row read as the header. Only an option can name a column by its header. */
     String remedy(int column, Meaning meaning, Advice advice) {
-        String name = row.cell(column).isEmpty() ? names().findFirst().orElseThrow() : TableHeader.oneLine(row.cell(column).text());
+        String name = row.cell(column).isEmpty()
+                ? names().findFirst().orElseThrow()
+                : TableHeader.oneLine(row.cell(column).text());
         return "if that row is the header, "
                 + (advice == Advice.OPTIONS
                         ? "say what its words mean, for example with " + advice.choice(name, meaning)

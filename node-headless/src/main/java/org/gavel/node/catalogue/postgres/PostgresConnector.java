@@ -22,7 +22,6 @@ public final class PostgresConnector {
     /** The position of the host that answered last, so that a silent one costs its timeout only once. */
     private volatile int lastGoodHost;
 
-
     /** With a null password, the driver looks for one in {@code .pgpass}. */
     public PostgresConnector(DatabaseUrl url, String password) {
         this.url = url;

@@ -41,7 +41,8 @@ final class Transaction implements Transactions {
                     + "; SET LOCAL statement_timeout = " + PostgresConnector.STATEMENT_TIMEOUT_MS
                     // A frozen manager must not keep its locks.
                     + "; SET LOCAL idle_in_transaction_session_timeout = " + PostgresConnector.STATEMENT_TIMEOUT_MS
-                    // A confirmed result leaves the ring's log, so it must survive a crash or a failover of the database.
+                    // A confirmed result leaves the ring's log, so it must survive a crash or a failover of the
+                    // database.
                     + "; SELECT set_config('synchronous_commit', 'on', true)"
                     + " WHERE current_setting('synchronous_commit') IN ('off', 'local')"
                     // Compiling a query takes longer than any search.

@@ -86,7 +86,8 @@ public final class ListCommand extends PersonalCommand {
         // The list names nodes by uid alone; people know them by name, as 'status' shows them.
         List<NodeInfo> nodes =
                 list.auctions().isEmpty() ? List.of() : await(house.status()).nodes();
-        Tables.auctions(asShown(house, list.auctions()), nodes, maxima, house.bidderId()).forEach(this::out);
+        Tables.auctions(asShown(house, list.auctions()), nodes, maxima, house.bidderId())
+                .forEach(this::out);
         return ExitCode.DONE;
     }
 

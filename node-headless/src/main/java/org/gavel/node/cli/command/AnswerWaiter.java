@@ -1,6 +1,5 @@
 package org.gavel.node.cli.command;
 
-import org.gavel.protocol.identity.Uid;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -9,8 +8,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.gavel.node.cli.output.Lines;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.identity.Uid;
 
 /** Waits for an auction's answer, and explains the delay if the auction is paused until its machines are back. */
 public final class AnswerWaiter {
@@ -23,7 +22,9 @@ public final class AnswerWaiter {
         AtomicBoolean notified = new AtomicBoolean();
         while (!awaitBriefly(answer)) {
             if (!notified.get()) {
-                house.status().thenAccept(status -> reportIfPaused(status, auction, house.bidderId(), answer, notified, lines));
+                house.status()
+                        .thenAccept(
+                                status -> reportIfPaused(status, auction, house.bidderId(), answer, notified, lines));
             }
         }
         return ClientCommand.await(answer);
@@ -44,7 +45,12 @@ public final class AnswerWaiter {
     }
 
     private static void reportIfPaused(
-            ClusterStatus status, String auction, Uid reader, CompletableFuture<?> answer, AtomicBoolean notified, Lines lines) {
+            ClusterStatus status,
+            String auction,
+            Uid reader,
+            CompletableFuture<?> answer,
+            AtomicBoolean notified,
+            Lines lines) {
         String advice = status.quorums().group(auction).advice();
         status.auctions().stream()
                 .filter(a -> a.auctionId().equals(auction) && a.standsStill() && !answer.isDone())

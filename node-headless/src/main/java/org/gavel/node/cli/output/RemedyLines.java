@@ -35,14 +35,16 @@ final class RemedyLines {
     }
 
     /** @param readerId the reader's ID as a bidder, or an empty string */
-static List<String> ofAuction(AuctionInfo auction, Quorums quorums, String readerId) {
+    static List<String> ofAuction(AuctionInfo auction, Quorums quorums, String readerId) {
         if (!auction.standsStill()) {
             return plain(Stream.of(auction.auctionId() + ": " + auction.notice()));
         }
         GroupVerdict verdict = quorums.group(auction.auctionId());
-String unconfirmed = auction.unconfirmedSentence(readerId);
+        String unconfirmed = auction.unconfirmedSentence(readerId);
         if (verdict.damaged()) {
-            return plain(Stream.of(auction.notice(), unconfirmed,
+            return plain(Stream.of(
+                    auction.notice(),
+                    unconfirmed,
                     verdict.advice(),
                     "'release " + auction.itemId()
                             + "' abandons the auction instead. It shows what may be lost and asks first."));
@@ -51,11 +53,18 @@ String unconfirmed = auction.unconfirmedSentence(readerId);
                 ? "If you have made sure that they are permanently off, "
                 : "If they never come back, ";
         if (verdict.advice().isEmpty()) {
-            return plain(Stream.of(auction.notice(), unconfirmed,
+            return plain(Stream.of(
+                    auction.notice(),
+                    unconfirmed,
                     "Reconnect their machines or switch them on, or end an injected fault with 'heal'.",
                     condition + lastResort(auction)));
         }
-        return plain(Stream.of(auction.notice(), unconfirmed, verdict.advice(), faults(auction, quorums), condition + lastResort(auction)));
+        return plain(Stream.of(
+                auction.notice(),
+                unconfirmed,
+                verdict.advice(),
+                faults(auction, quorums),
+                condition + lastResort(auction)));
     }
 
     private static String faults(AuctionInfo auction, Quorums quorums) {

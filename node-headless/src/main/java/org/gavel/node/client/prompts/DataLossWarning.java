@@ -60,7 +60,8 @@ public final class DataLossWarning {
         if (auction.bids() == 0 && !unconfirmed.isEmpty()) {
             return unconfirmed + " There may be later ones. ";
         }
-        String bids = auction.bids() == 0 ? "no bid"
+        String bids = auction.bids() == 0
+                ? "no bid"
                 : auction.bids() == 1
                         ? "1 bid, " + highest(auction)
                         : auction.bids() + " bids, the highest " + highest(auction);

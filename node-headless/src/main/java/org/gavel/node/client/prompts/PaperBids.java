@@ -1,12 +1,9 @@
 package org.gavel.node.client.prompts;
 
-import org.gavel.protocol.ledger.SecondChances;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -21,6 +18,7 @@ import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.ledger.SecondChances;
 import org.gavel.protocol.text.AmountNotation;
 import org.gavel.protocol.text.Digits;
 
@@ -90,7 +88,7 @@ public record PaperBids(List<Line> lines) {
         }
         List<Line> lines = new ArrayList<>();
         List<Offer> offers = new ArrayList<>();
-RecordedBids recorded = new RecordedBids(ledger);
+        RecordedBids recorded = new RecordedBids(ledger);
         for (int number = 1; number <= typed.size(); number++) {
             String line = typed.get(number - 1);
             try {
@@ -101,7 +99,9 @@ RecordedBids recorded = new RecordedBids(ledger);
                 lines.add(mistake(number, e.getMessage()));
             }
         }
-        for (List<Offer> ofLot : offers.stream().collect(Collectors.groupingBy(offer -> offer.row.lot())).values()) {
+        for (List<Offer> ofLot : offers.stream()
+                .collect(Collectors.groupingBy(offer -> offer.row.lot()))
+                .values()) {
             Offer best = best(ofLot, ledger);
             ofLot.forEach(offer -> lines.add(judge(offer, best, ledger, sale, notation)));
         }
@@ -118,8 +118,14 @@ RecordedBids recorded = new RecordedBids(ledger);
                 ? SecondChances.of(ledger, ofLot.get(0).row, List.of()).ranking()
                 : List.of();
         return ofLot.stream()
-                .filter(offer -> !offer.isRecorded || ranking.stream().anyMatch(bid -> bid.cents() == offer.cents && bid.bidder().paddle() == offer.paddle))
-                .reduce((old, next) -> next.cents > old.cents || next.cents == old.cents && next.isRecorded && !old.isRecorded ? next : old)
+                .filter(offer -> !offer.isRecorded
+                        || ranking.stream()
+                                .anyMatch(bid -> bid.cents() == offer.cents
+                                        && bid.bidder().paddle() == offer.paddle))
+                .reduce((old, next) ->
+                        next.cents > old.cents || next.cents == old.cents && next.isRecorded && !old.isRecorded
+                                ? next
+                                : old)
                 .orElseThrow();
     }
 
@@ -127,7 +133,8 @@ RecordedBids recorded = new RecordedBids(ledger);
         return new Line(number, Effect.MISTAKE, "line " + number + ": " + message, List.of(), null);
     }
 
-    private static Offer offer(int number, String line, Ledger ledger, RecordedBids recorded, SaleInfo sale, AmountNotation notation) {
+    private static Offer offer(
+            int number, String line, Ledger ledger, RecordedBids recorded, SaleInfo sale, AmountNotation notation) {
         Matcher parts = LINE.matcher(line);
         if (!parts.matches()) {
             throw new IllegalArgumentException("give the lot, the paddle and the amount, such as '12 17 130'");
@@ -160,7 +167,9 @@ RecordedBids recorded = new RecordedBids(ledger);
         LotInfo lot = offer.lot;
         if (lot.isOpen() || lot.phase() == LotPhase.WITHDRAWN) {
             throw new IllegalArgumentException("lot " + lot.lot()
-                    + (lot.isOpen() ? " is still open; let the clerk enter this bid" : " was withdrawn; remove the line"));
+                    + (lot.isOpen()
+                            ? " is still open; let the clerk enter this bid"
+                            : " was withdrawn; remove the line"));
         }
         if (offer.row.status() == ResultRow.Status.VOIDED) {
             throw new IllegalArgumentException(
@@ -183,7 +192,8 @@ RecordedBids recorded = new RecordedBids(ledger);
         ResultRow row = offer.row;
         String loss = "";
         if (row.isSold() && row.priceCents() >= offer.cents) {
-            loss = "does not beat " + notation.billed(row.priceCents(), row.currency()) + " by " + row.buyer().label();
+            loss = "does not beat " + notation.billed(row.priceCents(), row.currency()) + " by "
+                    + row.buyer().label();
         } else if (offer.isBelowStart()) {
             loss = "is below the start price of " + notation.billed(offer.lot.priceCents(), row.currency());
         } else if (best != offer) {
@@ -196,7 +206,8 @@ RecordedBids recorded = new RecordedBids(ledger);
         }
         Change.Correction change = offer.correction(ledger);
         if (!loss.isEmpty()) {
-            Change bid = offer.isBelowStart() ? null : RecordedBids.asBid(change).orElseThrow();
+            Change bid =
+                    offer.isBelowStart() ? null : RecordedBids.asBid(change).orElseThrow();
             return new Line(offer.number, Effect.LOSES, offer.words(ledger, notation) + " " + loss, List.of(), bid);
         }
         List<String> doubts = new ArrayList<>(CorrectionDoubts.before(ledger, row, change, notation));
@@ -213,8 +224,7 @@ RecordedBids recorded = new RecordedBids(ledger);
             doubts.add(row.buyer().label() + " has already been to the checkout.");
         }
         String instead = row.isSold() ? " instead of " + row.buyer().label() : "";
-        return new Line(
-                offer.number, Effect.WINS, offer.words(ledger, notation) + " wins" + instead, doubts, change);
+        return new Line(offer.number, Effect.WINS, offer.words(ledger, notation) + " wins" + instead, doubts, change);
     }
 
     /**

@@ -1,12 +1,12 @@
 package org.gavel.node.client.prompts;
 
-import org.gavel.protocol.ledger.ResultRow;
-import org.gavel.protocol.ledger.Change;
-import org.gavel.protocol.ledger.LedgerEntry;
-import org.gavel.protocol.ledger.Ledger;
-import java.util.Optional;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.protocol.ledger.ResultRow;
 
 /** The bids that the ledger has on record as corrections or as losing paper bids, even if it has reversed them. */
 final class RecordedBids {

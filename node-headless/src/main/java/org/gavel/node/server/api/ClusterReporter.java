@@ -1,6 +1,5 @@
 package org.gavel.node.server.api;
 
-import java.util.Objects;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.gavel.node.server.auction.MachineRisks;
 import org.gavel.node.server.catalogue.ItemPage;
@@ -110,7 +110,8 @@ final class ClusterReporter {
                 current.auctionManager().catalogueStatus().orElse(null),
                 quorums(),
                 doubt(),
-                current.ring().state().founded() ? null : context.settings().founders(), current.ring().state().directory().limitWarning().orElse(null)));
+                current.ring().state().founded() ? null : context.settings().founders(),
+                current.ring().state().directory().limitWarning().orElse(null)));
     }
 
     private NodeInfo describe(NodeRef member, String name, boolean isMissing) {
@@ -391,12 +392,15 @@ final class ClusterReporter {
         GroupAccount account = pause.account();
         Message.CopyReport report = pause.bids().committed();
         SaleTerms sale = auction.assignment().item().sale();
-        String currency = sale != null ? sale.currency() : Objects.requireNonNullElse(auction.assignment().currency(), "");
+        String currency = sale != null
+                ? sale.currency()
+                : Objects.requireNonNullElse(auction.assignment().currency(), "");
         AuctionInfo.Copies copies = new AuctionInfo.Copies(
                 account.present().size(),
                 pause.voters(),
                 names(pause.missing()),
-                account.state() == GroupState.UNKNOWN, pause.bids().unconfirmed(currency));
+                account.state() == GroupState.UNKNOWN,
+                pause.bids().unconfirmed(currency));
         return new AuctionInfo(
                 auction.auctionId(),
                 auction.assignment().group(),
@@ -409,7 +413,12 @@ final class ClusterReporter {
                 report.leaderName().isEmpty() ? null : report.leaderName(),
                 report.bids(),
                 report.leftMs(),
-                AccountWords.notice(account), copies, null, null, null, report.leader().isNobody() ? null : report.leader().toString());
+                AccountWords.notice(account),
+                copies,
+                null,
+                null,
+                null,
+                report.leader().isNobody() ? null : report.leader().toString());
     }
 
     private List<String> followers(DirectoryEntry auction, NodeRef auctioneer) {

@@ -1,11 +1,11 @@
 package org.gavel.node.server.api;
 
-import org.gavel.protocol.client.UnconfirmedBids;
-import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.LogTail;
-import java.util.List;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
+import org.gavel.protocol.client.UnconfirmedBids;
+import org.gavel.protocol.wire.LogTail;
+import org.gavel.protocol.wire.Message;
 
 /**
  * What the reachable replicas of a paused auction know about its bids.
@@ -20,9 +20,11 @@ record KnownBids(Message.CopyReport committed, Message.CopyReport stored) {
 
     /** Combines at least one report. It passes over a prefix after which the stored bids cannot be counted. */
     static KnownBids of(List<Message.CopyReport> reports) {
-        Message.CopyReport stored = Collections.max(reports, Comparator.comparing(Message.CopyReport::tail, UP_TO_DATE));
+        Message.CopyReport stored =
+                Collections.max(reports, Comparator.comparing(Message.CopyReport::tail, UP_TO_DATE));
         Message.CopyReport committed = reports.stream()
-                .filter(report -> stored.tail().bidsAfter(report.tail().committedIndex()).isPresent())
+                .filter(report ->
+                        stored.tail().bidsAfter(report.tail().committedIndex()).isPresent())
                 .max(Comparator.comparingLong(report -> report.tail().committedIndex()))
                 .orElseThrow();
         return new KnownBids(committed, stored);

@@ -1,6 +1,5 @@
 package org.gavel.node.server.auction;
 
-import org.gavel.protocol.wire.LogTail;
 import java.util.function.Consumer;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.replication.Configuration;
@@ -12,6 +11,7 @@ import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.wire.LogEntry;
+import org.gavel.protocol.wire.LogTail;
 
 /**
  * This node's replica of one auction: the replicated log, the state machine that applies it, and the auction clock. It

@@ -1,6 +1,5 @@
 package org.gavel.node.server.auction;
 
-import org.gavel.protocol.wire.LogTail;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -15,6 +14,7 @@ import org.gavel.protocol.monitor.Accounting;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.monitor.GroupReport;
 import org.gavel.protocol.monitor.MonitorJson;
+import org.gavel.protocol.wire.LogTail;
 import org.gavel.protocol.wire.Message;
 
 /** Reports what this node's replica of an auction believes, and how the auction stands in it. */
@@ -74,7 +74,9 @@ public final class ReplicaReporter {
         Standing standing = state.standing();
         boolean isPaused = isWaiting() && !replica.isOver();
         // A stored bid may have extended the auction, so the committed end can be in the past.
-        long endsAtMs = (isPaused && state.terms() != null ? replica.stateWithUncommitted() : state).standing().endsAtMs();
+        long endsAtMs = (isPaused && state.terms() != null ? replica.stateWithUncommitted() : state)
+                .standing()
+                .endsAtMs();
         long timeMs = Math.max(replica.clock().nowMs(), replica.log().lastTimeMs());
         return new Message.CopyReport(
                 replica.auctionId(),
@@ -83,7 +85,9 @@ public final class ReplicaReporter {
                 standing.leaderName(),
                 standing.bids(),
                 Math.max(0, endsAtMs - timeMs),
-                replica.isOver() ? SaleRecord.without(state.resultJson()) : "", standing.leader(), isPaused ? replica.tail() : LogTail.upTo(replica.log().committedIndex()));
+                replica.isOver() ? SaleRecord.without(state.resultJson()) : "",
+                standing.leader(),
+                isPaused ? replica.tail() : LogTail.upTo(replica.log().committedIndex()));
     }
 
     /** Tells the clients of a paused auctioneer why it waits, and what helps. */

@@ -1,12 +1,12 @@
 package org.gavel.node.server.auction;
 
-import org.gavel.protocol.wire.LogTail;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.client.requests.ReplicaSummary;
+import org.gavel.protocol.wire.LogTail;
 
 /** Describes a replica to an operator who considers continuing the auction from it. */
 final class ReplicaSummaries {
@@ -35,7 +35,9 @@ final class ReplicaSummaries {
                 log.lastEpoch(),
                 log.lastIndex(),
                 state.standing().bids(),
-                lastBid[0] == null || mayRevealMaximum || state.history().hasStruck(lastBid[0].lot(), SurvivingReplica.centsOf(lastBid[0]))
+                lastBid[0] == null
+                                || mayRevealMaximum
+                                || state.history().hasStruck(lastBid[0].lot(), SurvivingReplica.centsOf(lastBid[0]))
                         ? null
                         : lastBid[0].json(),
                 item.sale() == null ? "" : item.sale().currency());

@@ -1,16 +1,16 @@
 package org.gavel.node.server.auction;
 
-import org.gavel.protocol.client.Outcome;
-import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.wire.LogTail;
-import java.util.List;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
+import org.gavel.protocol.wire.LogTail;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
@@ -65,12 +65,17 @@ final class StatePreview {
 
     /** Describes the entries that {@link #after} has just applied. */
     LogTail tail(long committedIndex, long lastEpoch, long lastIndex) {
-        List<Long> latest = bids.stream().skip(Math.max(0, bids.size() - LogTail.INDEXES_MAX)).toList();
+        List<Long> latest = bids.stream()
+                .skip(Math.max(0, bids.size() - LogTail.INDEXES_MAX))
+                .toList();
         return new LogTail(committedIndex, lastEpoch, lastIndex, bids.size(), latest, bids.isEmpty() ? null : last());
     }
 
     private LogTail.Bid last() {
-        long cents = ahead.state().history().typedCents(lastBid.lot(), bids.getLast()).orElse(0);
+        long cents = ahead.state()
+                .history()
+                .typedCents(lastBid.lot(), bids.getLast())
+                .orElse(0);
         return new LogTail.Bid(Uid.parseHex(lastBid.by()), lastBid.name(), lastBid.lot(), cents);
     }
 

@@ -42,7 +42,7 @@ public enum ReplyCode {
             case NO_IDLE_NODES -> NO_IDLE_NODES;
             case NO_SUCH_AUCTION -> NO_SUCH_AUCTION;
             case NO_SUCH_ITEM -> NO_SUCH_ITEM;
-case LIMIT_REACHED -> LIMIT_REACHED;
+            case LIMIT_REACHED -> LIMIT_REACHED;
             case OTHER -> REFUSED;
         };
     }

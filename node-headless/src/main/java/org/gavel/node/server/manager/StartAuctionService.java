@@ -236,8 +236,10 @@ public final class StartAuctionService {
         if (refusal == null) {
             return claim(start);
         }
-        RefusalCode code = objection == null && lacksOnlyNodes(start) ? RefusalCode.NO_IDLE_NODES : state().directory().refusalCode(start, refusal);
-return ring.group().propose(new ClusterCommand.Refuse(start.requestId(), refusal, code).toBytes(), 0) >= 0;
+        RefusalCode code = objection == null && lacksOnlyNodes(start)
+                ? RefusalCode.NO_IDLE_NODES
+                : state().directory().refusalCode(start, refusal);
+        return ring.group().propose(new ClusterCommand.Refuse(start.requestId(), refusal, code).toBytes(), 0) >= 0;
     }
 
     private boolean claim(DirectoryCommand.Start start) {

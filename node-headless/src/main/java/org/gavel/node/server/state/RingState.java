@@ -189,7 +189,12 @@ public final class RingState implements RingMachine {
         }
         RingOutcome outcome = applyToPart(command);
         if (directory.auctionOfRequest(requestId).isEmpty()) {
-            answers.put(requestId, outcome, command instanceof DirectoryCommand.Claim claim ? directory.refusalCode(claim.start(), outcome.reason()) : RefusalCode.OTHER);
+            answers.put(
+                    requestId,
+                    outcome,
+                    command instanceof DirectoryCommand.Claim claim
+                            ? directory.refusalCode(claim.start(), outcome.reason())
+                            : RefusalCode.OTHER);
         }
         return outcome;
     }

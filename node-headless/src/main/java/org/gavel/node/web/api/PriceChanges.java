@@ -105,7 +105,7 @@ final class PriceChanges {
                 && Objects.equals(lot.correction(), before.correction())
                 && lot.status().state().equals(before.status().state())
                 && lot.status().calls() == before.status().calls()
-&& Objects.equals(lot.status().bidsAtLeast(), before.status().bidsAtLeast())
+                && Objects.equals(lot.status().bidsAtLeast(), before.status().bidsAtLeast())
                 && lot.status().soldAtMs() == before.status().soldAtMs();
     }
 

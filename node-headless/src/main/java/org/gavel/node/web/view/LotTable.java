@@ -171,6 +171,8 @@ final class LotTable {
                         ? new LotView.FixedPrice(
                                 lot.fixedPrice().priceCents(),
                                 lot.fixedPrice().sold(),
-                                lot.fixedPrice().left()) : null, lot.bidsAtLeast());
+                                lot.fixedPrice().left())
+                        : null,
+                lot.bidsAtLeast());
     }
 }

@@ -52,7 +52,8 @@ public record LotView(String lot, Text text, Status status, Correction correctio
             Boolean reserveMet,
             String leaderName,
             Long buyNowCents,
-            FixedPrice fixedPrice, Boolean bidsAtLeast) {}
+            FixedPrice fixedPrice,
+            Boolean bidsAtLeast) {}
 
     /**
      * The offer of a lot that many can buy, without its buyers.

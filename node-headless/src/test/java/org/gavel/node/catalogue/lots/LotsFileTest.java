@@ -1,6 +1,5 @@
 package org.gavel.node.catalogue.lots;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +9,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.dhatim.fastexcel.Workbook;
@@ -225,19 +225,23 @@ class LotsFileTest {
                 .containsExactly("1 lot has no start price");
     }
 
-@ParameterizedTest
-    @ValueSource(strings = {"Gewinn;Spender\nFahrrad;Anna\nTorte;Ben\n", "Prize,Recipient,\nFahrrad,Anna,\nTorte,Ben,\n"})
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"Gewinn;Spender\nFahrrad;Anna\nTorte;Ben\n", "Prize,Recipient,\nFahrrad,Anna,\nTorte,Ben,\n"})
     void shouldQuoteAFirstRowThatMayBeAHeaderAndReadItAsAdvised(String list) throws IOException, LotsFileException {
         String word = list.split("[;,]")[0];
         assertRefused(list, "begins with '" + word + "', '", "--column \"" + word + "=title\"", "--column \"A=title\"");
 
         LotsFile.Hints advised = new LotsFile.Hints(null, null, (char) 0, Map.of(word, Meaning.TITLE));
-        assertThat(read(list, StandardCharsets.UTF_8, advised).lots()).extracting(Lot::title).containsExactly("Fahrrad", "Torte");
+        assertThat(read(list, StandardCharsets.UTF_8, advised).lots())
+                .extracting(Lot::title)
+                .containsExactly("Fahrrad", "Torte");
     }
 
     @Test
     void shouldIgnoreATabAtTheEndOfARow() throws IOException, LotsFileException {
-        assertThat(read("lot\ttitle\tdescription\n1\tLamp\tBrass\n2\tChair\tOak\t\n3\tRug\tWool\n").lots())
+        assertThat(read("lot\ttitle\tdescription\n1\tLamp\tBrass\n2\tChair\tOak\t\n3\tRug\tWool\n")
+                        .lots())
                 .extracting(Lot::description)
                 .containsExactly("Brass", "Oak", "Wool");
     }

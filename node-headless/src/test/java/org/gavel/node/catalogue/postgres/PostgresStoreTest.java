@@ -1,6 +1,5 @@
 package org.gavel.node.catalogue.postgres;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
@@ -32,6 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what the catalogue's contract leaves out: other programs' rows and views, rival clusters, and outages. */
@@ -321,7 +321,7 @@ class PostgresStoreTest {
         }
     }
 
-@ParameterizedTest
+    @ParameterizedTest
     @CsvSource({"off, on", "local, on", "remote_apply, remote_apply"})
     void shouldWaitForASynchronousStandbyWhateverTheServersDefault(String usual, String used) throws Exception {
         postgres.execute("ALTER TABLE gavel_items ADD COLUMN mode text DEFAULT current_setting('synchronous_commit')");

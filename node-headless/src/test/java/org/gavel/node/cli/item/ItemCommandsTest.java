@@ -1,7 +1,5 @@
 package org.gavel.node.cli.item;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -29,6 +27,8 @@ import org.gavel.protocol.client.ItemQuery;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the catalogue's commands against simulated nodes that have the sample items. */
 class ItemCommandsTest {
@@ -262,7 +262,7 @@ class ItemCommandsTest {
                         "a conflict");
     }
 
-@ParameterizedTest
+    @ParameterizedTest
     @CsvSource({"kr_50, 5_SEK", "50_DKK, kr._5", "$50, 5_USD", "50_dollars, $5", "Fr._50, 5_CHF", "50_zł, 5_PLN"})
     void shouldTakeASignAndACodeOfOneCurrency(String startPrice, String increment) {
         succeed("item add Bowl --start-price " + startPrice + " --increment " + increment);
@@ -273,6 +273,7 @@ class ItemCommandsTest {
     @ParameterizedTest
     @CsvSource({"kr_50, €5", "$50, 5_EUR", "50_SEK, 5_NOK", "£50, $5"})
     void shouldRefusePricesThatCannotBeInOneCurrency(String startPrice, String increment) {
-        assertThat(fail(2, "item add Bowl --start-price " + startPrice + " --increment " + increment)).contains("use one currency");
+        assertThat(fail(2, "item add Bowl --start-price " + startPrice + " --increment " + increment))
+                .contains("use one currency");
     }
 }

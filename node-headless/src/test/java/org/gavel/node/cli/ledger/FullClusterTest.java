@@ -1,26 +1,27 @@
 package org.gavel.node.cli.ledger;
 
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.gavel.node.cli.Terminal;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleRequest;
-import org.gavel.protocol.auction.Steps;
-import org.gavel.protocol.auction.SaleWay;
-import org.gavel.protocol.auction.SaleTerms;
-import org.gavel.node.client.AuctionHouse;
-import org.gavel.node.cli.Terminal;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.regex.Pattern;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Fills a cluster with long sales, and follows the advice of its warning and its refusal. */
 @Tag("full")
@@ -51,9 +52,11 @@ class FullClusterTest {
 
     @Test
     void shouldWarnRefuseWithACodeAndGiveAdviceThatWorks() throws IOException {
-        Files.writeString(folder.resolve("lots.csv"), IntStream.rangeClosed(1, LOTS)
-                .mapToObj(lot -> lot + "," + "Lamp ".repeat(20) + lot + ",10," + "Donor ".repeat(9) + "\n")
-                .collect(Collectors.joining("", "lot,title,start price,seller\n", "")));
+        Files.writeString(
+                folder.resolve("lots.csv"),
+                IntStream.rangeClosed(1, LOTS)
+                        .mapToObj(lot -> lot + "," + "Lamp ".repeat(20) + lot + ",10," + "Donor ".repeat(9) + "\n")
+                        .collect(Collectors.joining("", "lot,title,start price,seller\n", "")));
         desk = new Terminal(5, folder);
         List<Boolean> warned = new ArrayList<>();
         do {
@@ -63,11 +66,16 @@ class FullClusterTest {
 
         assertThat(warned).startsWith(false).endsWith(true, true).isSorted();
         SaleTerms terms = new SaleTerms(SaleWay.SILENT, 60_000, 0, 0, 0, "", Steps.USUAL);
-        assertThat(catchThrowable(house().startSale(SaleRequest.of("more", "More", terms))::join).getCause())
-                .isInstanceOfSatisfying(RefusedException.class, refusal -> assertThat(refusal.code()).isEqualTo(RefusalCode.LIMIT_REACHED));
+        assertThat(catchThrowable(house().startSale(SaleRequest.of("more", "More", terms))::join)
+                        .getCause())
+                .isInstanceOfSatisfying(RefusedException.class, refusal -> assertThat(refusal.code())
+                        .isEqualTo(RefusalCode.LIMIT_REACHED));
         String refusal = desk.run(4, "sell @lots.csv --way silent --each 1h --name fair");
         assertThat(house().ledger().join().gaps()).isEmpty();
-List<String> advice = COMMAND.matcher(refusal.substring(refusal.indexOf("no room"))).results().map(found -> found.group(1)).toList();
+        List<String> advice = COMMAND.matcher(refusal.substring(refusal.indexOf("no room")))
+                .results()
+                .map(found -> found.group(1))
+                .toList();
 
         desk.run(advice.get(0).replaceAll("(\\w+\\.\\w+)", "@$1"));
         assertThat(Files.readString(folder.resolve("bills.html"))).contains(warned.size() * 20 + ".00");

@@ -211,7 +211,7 @@ class SecondChanceTest {
         assertSells("--next-bidder", "12 for 50");
     }
 
-@Test
+    @Test
     void shouldNotEnterAPaperBidAgainAfterItsBidderHasBackedOut() throws IOException {
         closeAfter("41 90", "42 210");
         desk.run("clerk fair-1 #2 41 20");

@@ -1,6 +1,5 @@
 package org.gavel.node.server.state;
 
-import org.gavel.protocol.client.RefusalCode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
@@ -14,6 +13,7 @@ import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
@@ -109,9 +109,9 @@ class ResultLimitsTest {
         DirectoryCommand.Claim next = claim("mirror");
 
         assertThat(ring.directory().startRefusal(next.start())).get().asString().contains("limit of 4", "event create");
-assertThat(ring.directory().limitWarning()).get().asString().contains("holds 4 of at most 4");
+        assertThat(ring.directory().limitWarning()).get().asString().contains("holds 4 of at most 4");
         assertThat(lab.say(next).accepted()).isFalse();
-assertThat(ring.refusalCodeOf(next.start().requestId())).isEqualTo(RefusalCode.LIMIT_REACHED);
+        assertThat(ring.refusalCodeOf(next.start().requestId())).isEqualTo(RefusalCode.LIMIT_REACHED);
         assertThat(ring.directory().auctions()).hasSize(LIMITS.billedMax());
     }
 

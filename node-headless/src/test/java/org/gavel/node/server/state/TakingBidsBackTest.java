@@ -1,16 +1,15 @@
 package org.gavel.node.server.state;
 
-import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.auction.BidKind;
-import java.util.SplittableRandom;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.Amendments;
 import org.gavel.protocol.auction.AuctionCommand;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.EndMaximums;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.LotPhase;
@@ -19,6 +18,7 @@ import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.RemovalPreview;
 import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.wire.MalformedException;
@@ -243,7 +243,7 @@ class TakingBidsBackTest {
         assertThat(lot().phase()).isEqualTo(LotPhase.WITHDRAWN);
     }
 
-@ParameterizedTest
+    @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shouldHideTheStruckBidOfAMaximumThatWasOneStepAboveARivals(boolean byUndo) {
         sale.maximum(11, 220);
@@ -276,8 +276,23 @@ class TakingBidsBackTest {
 
         assertThat(sale.lead()).isEqualTo(withoutJoker.lead());
         assertThat(lot().standing().bids())
-                .isBetween(1L, withoutJoker.machine.state().lot("1").orElseThrow().standing().bids());
+                .isBetween(
+                        1L,
+                        withoutJoker
+                                .machine
+                                .state()
+                                .lot("1")
+                                .orElseThrow()
+                                .standing()
+                                .bids());
         sale.bid(11, 900_000);
-        assertThat(LotInfo.of(lot(), 11, null, sale.machine.state().terms().item().sale(), Uid.NOBODY).bidsAtLeast()).isTrue();
+        assertThat(LotInfo.of(
+                                lot(),
+                                11,
+                                null,
+                                sale.machine.state().terms().item().sale(),
+                                Uid.NOBODY)
+                        .bidsAtLeast())
+                .isTrue();
     }
 }

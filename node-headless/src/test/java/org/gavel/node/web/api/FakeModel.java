@@ -100,7 +100,8 @@ final class FakeModel implements WebModel {
                         true,
                         "Anna",
                         90_00L,
-                        new LotView.FixedPrice(10_00, 1, 9), null),
+                        new LotView.FixedPrice(10_00, 1, 9),
+                        null),
                 new LotView.Correction(true, 70_00, false, 7),
                 seq,
                 LIST_SEQ);

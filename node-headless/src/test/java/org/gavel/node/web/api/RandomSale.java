@@ -90,7 +90,8 @@ final class RandomSale {
                 paddle == 1 ? null : paddle > 1,
                 paddle == 0 ? null : "שרה " + paddle,
                 paddle == 0 ? 90_00L : null,
-                paddle == 3 ? new LotView.FixedPrice(cents, 1, null) : null, null);
+                paddle == 3 ? new LotView.FixedPrice(cents, 1, null) : null,
+                null);
     }
 
     private void publish() {

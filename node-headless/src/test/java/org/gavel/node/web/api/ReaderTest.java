@@ -235,7 +235,8 @@ class ReaderTest {
         Reader reader = lean(sink);
         SaleView sale = model.sales.get(0);
         LotView lot = sale.lots().get(1);
-        LotView.Status extended = new LotView.Status("open", 1, 2, 1, 7, 0, 60_000, 0, 9, null, "Ben", null, null, null);
+        LotView.Status extended =
+                new LotView.Status("open", 1, 2, 1, 7, 0, 60_000, 0, 9, null, "Ben", null, null, null);
         LotView later = new LotView("2", lot.text(), extended, lot.correction(), LIST_SEQ + 1, LIST_SEQ);
         model.sales = List.of(FakeModel.sale(SALE, LIST_SEQ + 1, sale.lots().with(later)));
         round(reader);

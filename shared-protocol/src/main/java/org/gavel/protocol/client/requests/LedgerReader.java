@@ -1,10 +1,10 @@
 package org.gavel.protocol.client.requests;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -176,7 +176,7 @@ public final class LedgerReader {
                 .toList();
         known.keySet().retainAll(auctions.stream().map(AuctionInfo::group).toList());
         List<CompletableFuture<Part>> parts = parts(auctions, page);
-CompletableFuture<WebDirectory> web =
+        CompletableFuture<WebDirectory> web =
                 page.hasWebGuests() ? directory.readCurrent() : CompletableFuture.completedFuture(WebDirectory.EMPTY);
         return CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new))
                 .thenCombine(
@@ -185,7 +185,9 @@ CompletableFuture<WebDirectory> web =
                                 parts.stream().map(CompletableFuture::join).toList(), page, entries, guests));
     }
 
-    /** Reads the finished sales a few at a time. After a failure the rest go together, so that timeouts do not add up. */
+    /**
+     * Reads the finished sales a few at a time. After a failure the rest go together, so that timeouts do not add up.
+     */
     private List<CompletableFuture<Part>> parts(List<AuctionInfo> auctions, LedgerPage page) {
         List<CompletableFuture<Part>> parts = new ArrayList<>();
         Deque<CompletableFuture<Part>> records = new ArrayDeque<>();

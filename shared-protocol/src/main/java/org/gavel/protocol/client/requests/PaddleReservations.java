@@ -1,7 +1,6 @@
 package org.gavel.protocol.client.requests;
 
 import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;

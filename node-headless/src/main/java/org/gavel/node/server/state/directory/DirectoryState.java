@@ -1,6 +1,5 @@
 package org.gavel.node.server.state.directory;
 
-import org.gavel.protocol.client.RefusalCode;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +13,7 @@ import org.gavel.node.server.state.items.ItemState;
 import org.gavel.node.server.state.items.ItemStatus;
 import org.gavel.node.server.state.items.ItemStock;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
@@ -120,7 +120,9 @@ public final class DirectoryState {
 
     /** Returns the code that goes with this reason for refusing a start. */
     public RefusalCode refusalCode(DirectoryCommand.Start start, String reason) {
-        return directory.refusal(start.sale() != null).equals(Optional.of(reason)) ? RefusalCode.LIMIT_REACHED : RefusalCode.OTHER;
+        return directory.refusal(start.sale() != null).equals(Optional.of(reason))
+                ? RefusalCode.LIMIT_REACHED
+                : RefusalCode.OTHER;
     }
 
     /** Returns a warning if the ring can keep few more results, or none. */

@@ -24,7 +24,8 @@ public record ResultLimits(int unbilledMax, int billedMax, long recordsCharsMax)
     /** Returns why another auction, or another sale of many lots, cannot start. */
     Optional<String> refusal(long billed, long recordsChars, boolean isSale) {
         if (billed >= billedMax) {
-            return Optional.of("this cluster has reached its limit of " + billedMax + " auctions and sales with bills; " + REMEDY);
+            return Optional.of(
+                    "this cluster has reached its limit of " + billedMax + " auctions and sales with bills; " + REMEDY);
         }
         return isSale && recordsChars >= recordsCharsMax
                 ? Optional.of("this cluster has no room for the lots of another sale; " + REMEDY)
@@ -37,7 +38,8 @@ public record ResultLimits(int unbilledMax, int billedMax, long recordsCharsMax)
         if (10 * billed >= 9L * billedMax) {
             use = "holds " + billed + " of at most " + billedMax + " auctions and sales with bills";
         } else if (10 * recordsChars >= 9 * recordsCharsMax) {
-            use = "has used " + Math.min(100, 100 * recordsChars / recordsCharsMax) + " % of its room for the lots of sales";
+            use = "has used " + Math.min(100, 100 * recordsChars / recordsCharsMax)
+                    + " % of its room for the lots of sales";
         } else {
             return Optional.empty();
         }
