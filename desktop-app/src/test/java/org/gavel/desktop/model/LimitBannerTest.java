@@ -2,6 +2,7 @@ package org.gavel.desktop.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.gavel.desktop.feed.Market;
 import org.gavel.protocol.client.ClusterStatus;
 import org.junit.jupiter.api.Test;
 

@@ -57,6 +57,8 @@ class StandbyIT {
             String endsDuringIt = startAndBid(3);
 
             end(endsAtTheFailure);
+            // As behind a router, no failed ARP request tells the nodes that the primary is gone.
+            lan.ip(1, "neigh change 10.77.0.2 dev eth0 nud permanent");
             lan.link(StandbyPair.PRIMARY, false);
             end(endsDuringIt);
             lan.awaitAnswer(1, "status", out -> out.contains("unavailable since"));

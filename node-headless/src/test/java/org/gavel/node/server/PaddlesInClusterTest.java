@@ -174,8 +174,6 @@ class PaddlesInClusterTest {
         afresh.beginSale(1);
         cluster.run(60_000);
 
-        // The first attempt only tells the client that its sale is gone.
-        evening.await(bid(300_00, 501).handle((result, failure) -> result));
         assertThat(evening.await(bid(400_00, 501)).accepted()).isTrue();
 
         assertThat(afresh.checkIn(afresh.webNode(), "Ida").paddle()).isEqualTo(502);

@@ -171,4 +171,40 @@ class SingleAuctionBillsTest {
         assertThat(billOf("Bo").balanceCents()).isZero();
         assertThat(billOf("Cleo").currency()).isEqualTo("£");
     }
+
+    @Test
+    void shouldMoveEarlierChargesAndPaymentsIntoALabsCurrency() {
+        sell("lamp", "Ada", 120_00);
+        record(it -> it.changes().charge(it.guest("Ada"), "Cake", 3_00, null));
+        record(it -> it.changes().pay(it.guest("Ada"), PaymentMethod.CASH, 20_00, null));
+        addItem("mug", "€");
+        sell("mug", "Ada", 5_00);
+
+        record(it -> it.changes().pay(it.guest("Ada"), PaymentMethod.CASH, 100_00, null));
+
+        assertThat(billOf("Ada").currency()).isEqualTo("€");
+        assertThat(billOf("Ada").balanceCents()).isEqualTo(8_00);
+    }
+
+    @Test
+    void shouldKeepABillPaidWhenALabGetsACurrencyOfItsOwn() {
+        addItem("mug", "€");
+        sell("mug", "Ada", 5_00);
+        sell("lamp", "Ada", 120_00);
+        record(it -> it.changes().pay(it.guest("Ada"), PaymentMethod.CASH));
+
+        setCurrency("€");
+
+        assertThat(billOf("Ada").balanceCents()).isZero();
+    }
+
+    @Test
+    void shouldTakeNoCurrencyFromAnItemThatWasNotSold() {
+        sell("lamp", "Ada", 120_00);
+        addItem("mug", "¥");
+        cluster.startAuction(desk, "mug", 2_000);
+        assertThat(billOf("Ada").currency()).isEmpty();
+        awaitEnd();
+        assertThat(billOf("Ada").currency()).isEmpty();
+    }
 }

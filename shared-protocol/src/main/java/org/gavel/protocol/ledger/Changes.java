@@ -191,13 +191,13 @@ public final class Changes {
             return bills.get(0).currency();
         }
         List<String> named = all.stream().filter(one -> !one.isEmpty()).toList();
-        if (named.size() > 1) {
+        List<Bill> open = bills.stream().filter(one -> one.balanceCents() != 0).toList();
+        if (named.size() > 1 || open.size() > 1) {
             throw new LedgerException(
                     Kind.INVALID,
                     "the event uses several currencies (" + Ledger.join(all, one -> one.isEmpty() ? "none" : one)
                             + "); say which one you mean");
         }
-        List<Bill> open = bills.stream().filter(one -> one.balanceCents() != 0).toList();
         return open.size() == 1 ? open.get(0).currency() : named.isEmpty() ? "" : named.get(0);
     }
 

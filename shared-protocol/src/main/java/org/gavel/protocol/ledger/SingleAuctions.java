@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -34,59 +33,24 @@ public final class SingleAuctions {
         List<SaleResult> known = sales.stream()
                 .map(one -> recorded.containsKey(one.saleId()) ? withCurrency(one, recorded.get(one.saleId())) : one)
                 .toList();
-        return currency.isEmpty()
-                ? inLab(recorded, known, entries, guests)
-                : moved(
-                        idsOf(known, one -> one.single() && !recorded.containsKey(one.saleId())),
-                        currency,
-                        known,
-                        entries,
-                        guests);
-    }
-
-    private static Set<String> idsOf(List<SaleResult> sales, Predicate<SaleResult> isWanted) {
-        return sales.stream().filter(isWanted).map(SaleResult::saleId).collect(Collectors.toSet());
+        return guess(currency, recorded.keySet(), known, entries, guests);
     }
 
     /**
-     * A lab has no currency of its own. If its items name only one, everything without a currency is billed in that
-     * one. Once there is a second, only what has been paid for in the first stays there.
+     * Versions before 0.7 billed single auctions without a currency. One that was paid for in that way stays as it is,
+     * or its buyer would be asked to pay again.
      */
-    private static List<SaleResult> inLab(
-            Map<String, String> recorded, List<SaleResult> sales, List<LedgerEntry> entries, List<CheckedIn> guests) {
-        String first = sales.stream()
-                .map(one -> recorded.getOrDefault(one.saleId(), ""))
-                .filter(one -> !one.isEmpty())
-                .findFirst()
-                .orElse("");
-        Set<String> plain = idsOf(sales, one -> one.currency().isEmpty());
-        if (first.isEmpty() || plain.isEmpty()) {
-            return sales;
-        }
-        if (sales.stream()
-                .anyMatch(one -> !plain.contains(one.saleId())
-                        && !Amount.currencyKey(one.currency()).equals(Amount.currencyKey(first)))) {
-            Ledger apart = Ledger.of(sales, entries, guests);
-            plain.retainAll(apart.bills().stream()
-                    .filter(bill -> bill.currency().isEmpty() && surplusCents(apart, bill.guest(), first) > 0)
-                    .flatMap(bill -> bill.purchases().stream())
-                    .map(ResultRow::saleId)
-                    .collect(Collectors.toSet()));
-        }
-        return moved(plain, first, sales, entries, guests);
-    }
-
-    /**
-     * Gives a currency to auctions that have none, such as those of versions before 0.7. One that was paid for without
-     * a currency stays as it is, or its buyer would be asked to pay again.
-     */
-    private static List<SaleResult> moved(
-            Set<String> singles,
+    private static List<SaleResult> guess(
             String currency,
+            Set<String> recorded,
             List<SaleResult> sales,
             List<LedgerEntry> entries,
             List<CheckedIn> guests) {
-        if (singles.isEmpty()) {
+        Set<String> singles = sales.stream()
+                .filter(one -> one.single() && !recorded.contains(one.saleId()))
+                .map(SaleResult::saleId)
+                .collect(Collectors.toSet());
+        if (currency.isEmpty() || singles.isEmpty()) {
             return sales;
         }
         Set<String> paid = hasAmountWithoutCurrency(entries)
@@ -141,7 +105,7 @@ public final class SingleAuctions {
                 .toList();
     }
 
-    private static long surplusCents(Ledger ledger, Guest guest, String currency) {
+    static long surplusCents(Ledger ledger, Guest guest, String currency) {
         return ledger.bills().stream()
                 .filter(bill -> bill.guest().equals(guest))
                 .filter(bill -> Amount.currencyKey(bill.currency()).equals(Amount.currencyKey(currency)))
@@ -155,7 +119,7 @@ public final class SingleAuctions {
         return Amount.sum(bill.extras(), extra -> extra.entry() > last ? extra.cents() : 0) - bill.balanceCents();
     }
 
-    private static SaleResult withCurrency(SaleResult one, String currency) {
+    static SaleResult withCurrency(SaleResult one, String currency) {
         return new SaleResult(
                 one.saleId(),
                 one.title(),

@@ -76,7 +76,8 @@ final class Currencies {
 
     /** Returns the ISO codes for which some country writes this currency. */
     private static Set<String> codesOf(String currency) {
-        String typed = key(currency).replace(".", "");
+        // The key of a sign is only its most common meaning.
+        String typed = (currency.length() == 1 ? currency.replace("￥", "¥") : key(currency)).replace(".", "");
         String wanted = SIGNS.getOrDefault(typed, typed);
         if (Currency.getAvailableCurrencies().stream()
                 .anyMatch(one -> one.getCurrencyCode().equals(wanted))) {

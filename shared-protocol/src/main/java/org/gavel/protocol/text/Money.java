@@ -37,19 +37,21 @@ public final class Money {
      * @throws IllegalArgumentException if they name different ones
      */
     public static String currencyIn(List<String> amounts) {
-        String found = "";
-        for (String amount : amounts) {
-            String currency = Currencies.split(
-                            UnicodeCharacters.plainDigits(amount).strip())
-                    .currency();
-            if (found.isEmpty()) {
-                found = currency;
-            } else if (!currency.isEmpty() && !Currencies.mayBeSame(currency, found)) {
-                throw new IllegalArgumentException(
-                        "the prices are in both " + found + " and " + currency + "; use one currency");
+        List<String> named = amounts.stream()
+                .map(amount -> Currencies.split(
+                                UnicodeCharacters.plainDigits(amount).strip())
+                        .currency())
+                .filter(currency -> !currency.isEmpty())
+                .toList();
+        for (String one : named) {
+            for (String other : named) {
+                if (!Currencies.mayBeSame(one, other)) {
+                    throw new IllegalArgumentException(
+                            "the prices are in both " + one + " and " + other + "; use one currency");
+                }
             }
         }
-        return found;
+        return named.isEmpty() ? "" : named.get(0);
     }
 
     static String withoutCurrency(String text, String currency) {

@@ -27,7 +27,7 @@ import org.gavel.protocol.text.Digits;
  * paddle and an amount. A paper bid wins its lot if it is the highest, and the earlier bid wins a tie.
  *
  * <p>A line that is on record is not entered again, whatever has become of its lot. It competes only with a new line
- * for that lot, and only while its bidder could still get the lot.
+ * that would win the lot, and only while its bidder could still get the lot.
  *
  * @param lines what becomes of each line that is not empty
  */
@@ -63,6 +63,10 @@ public record PaperBids(List<Line> lines) {
     private record Offer(int number, ResultRow row, LotInfo lot, int paddle, long cents, boolean isRecorded) {
         boolean isBelowStart() {
             return lot.bids() == 0 && cents < lot.priceCents();
+        }
+
+        boolean isTooLow() {
+            return row.isSold() ? cents <= row.priceCents() : cents < lot.priceCents();
         }
 
         Change.Correction correction(Ledger ledger) {
@@ -109,9 +113,9 @@ public record PaperBids(List<Line> lines) {
         return new PaperBids(lines);
     }
 
-    /** Returns the highest of a lot's lines that compete, or null if it has no new bid. */
+    /** Returns the highest of a lot's lines that compete, or null if no new one beats the result. */
     private static Offer best(List<Offer> ofLot, Ledger ledger) {
-        if (ofLot.stream().allMatch(offer -> offer.isRecorded || offer.isBelowStart())) {
+        if (ofLot.stream().allMatch(offer -> offer.isRecorded || offer.isBelowStart() || offer.isTooLow())) {
             return null;
         }
         List<SecondChances.Offer> ranking = ofLot.stream().anyMatch(Offer::isRecorded)
@@ -196,10 +200,10 @@ public record PaperBids(List<Line> lines) {
                     + row.buyer().label();
         } else if (offer.isBelowStart()) {
             loss = "is below the start price of " + notation.billed(offer.lot.priceCents(), row.currency());
+        } else if (offer.isTooLow()) {
+            loss = "is below the highest bid of " + notation.billed(offer.lot.priceCents(), row.currency());
         } else if (best != offer) {
             loss = best == null ? "is not new" : "does not beat line " + best.number;
-        } else if (!row.isSold() && offer.lot.priceCents() > offer.cents) {
-            loss = "is below the highest bid of " + notation.billed(offer.lot.priceCents(), row.currency());
         }
         if (offer.isRecorded && !loss.isEmpty()) {
             return repeated(offer, ledger, notation);

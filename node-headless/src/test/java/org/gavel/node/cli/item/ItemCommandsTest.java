@@ -263,7 +263,18 @@ class ItemCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"kr_50, 5_SEK", "50_DKK, kr._5", "$50, 5_USD", "50_dollars, $5", "Fr._50, 5_CHF", "50_zł, 5_PLN"})
+    @CsvSource({
+        "kr_50, 5_SEK",
+        "50_DKK, kr._5",
+        "$50, 5_USD",
+        "50_dollars, $5",
+        "Fr._50, 5_CHF",
+        "50_zł, 5_PLN",
+        "¥50, 5_CNY",
+        "¥50, 5_JPY",
+        "£50, 5_GBP",
+        "€50, 5_EUR"
+    })
     void shouldTakeASignAndACodeOfOneCurrency(String startPrice, String increment) {
         succeed("item add Bowl --start-price " + startPrice + " --increment " + increment);
 

@@ -270,4 +270,15 @@ class SecondChanceTest {
 
         assertSells("--runner-up", "11 for 20");
     }
+
+    @Test
+    void shouldLetNoOldLineWinBecauseOfANewOneThatLoses() throws IOException {
+        closeAfter("42 210");
+        enterPaper("1 46 260\n1 47 240");
+        desk.run("correct fair-1/1 --paddle 42 --price 210");
+
+        enterPaper("1 46 260\n1 47 240\n1 48 50");
+
+        assertThat(desk.run("results")).contains("paddle 42").doesNotContain("paddle 47");
+    }
 }

@@ -20,6 +20,7 @@ import org.gavel.protocol.client.view.SaleResults;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.ledger.CheckedIn;
 import org.gavel.protocol.ledger.EntryJson;
+import org.gavel.protocol.ledger.LabCurrency;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.SaleResult;
@@ -223,16 +224,18 @@ public final class LedgerReader {
     }
 
     private Ledger ledger(List<Part> parts, LedgerPage page, List<LedgerEntry> entries, List<CheckedIn> guests) {
+        String currency = Objects.requireNonNullElse(page.currency(), "");
+        Map<String, String> recorded = page.auctions().stream()
+                .filter(auction -> auction.currency() != null)
+                .collect(Collectors.toMap(AuctionInfo::auctionId, AuctionInfo::currency, (first, second) -> second));
         List<SaleResult> results = SingleAuctions.inCurrency(
-                Objects.requireNonNullElse(page.currency(), ""),
-                page.auctions().stream()
-                        .filter(auction -> auction.currency() != null)
-                        .collect(Collectors.toMap(
-                                AuctionInfo::auctionId, AuctionInfo::currency, (first, second) -> second)),
+                currency,
+                recorded,
                 parts.stream().map(Part::result).filter(Objects::nonNull).toList(),
                 entries,
                 guests);
-        Ledger current = (last == null ? Ledger.EMPTY : last).updated(results, entries, guests);
+        LabCurrency billed = LabCurrency.applyTo(currency, recorded, results, entries, guests);
+        Ledger current = (last == null ? Ledger.EMPTY : last).updated(billed.sales(), billed.entries(), guests);
         List<String> gaps = new ArrayList<>(parts.stream()
                 .filter(part -> part.result() == null
                         || !current.isExcluded(part.result().saleId()))
