@@ -16,6 +16,7 @@ import javafx.scene.image.Image;
 import javafx.stage.Stage;
 import org.gavel.desktop.export.Picture;
 import org.gavel.desktop.export.PngFile;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.AppHistory;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.DemoShow;
@@ -160,7 +161,7 @@ public final class Start {
     public MainWindow draw(ClusterFeed feed, CompletableFuture<SaveDialog.Writing> picture) {
         long openedNs = System.nanoTime();
         Stage stage = new Stage();
-        MainWindow window = new MainWindow(stage, feed, settings, source, store, options.readOnly);
+        MainWindow window = new MainWindow(stage, feed, settings, source, store, options.readOnly, AppClock.SYSTEM);
         openScreen(window);
         stage.setWidth(options.pictureSize().width());
         stage.setHeight(options.pictureSize().height());
@@ -187,7 +188,7 @@ public final class Start {
 
     public ClusterFeed feed() {
         if (options.replay != null) {
-            ReplayFeed recording = ReplayFeed.open(options.replay);
+            ReplayFeed recording = ReplayFeed.open(options.replay, AppClock.SYSTEM);
             if (options.atMs != null) {
                 goTo(options.atMs, recording);
             }
@@ -220,7 +221,7 @@ public final class Start {
     /** Not yet shown. */
     public Stage open(ClusterFeed feed) {
         Stage stage = new Stage();
-        MainWindow window = new MainWindow(stage, feed, settings, source, store, options.readOnly);
+        MainWindow window = new MainWindow(stage, feed, settings, source, store, options.readOnly, AppClock.SYSTEM);
         openScreen(window);
         if (options.bind != null) {
             window.searchOnly(options.bind);

@@ -21,6 +21,7 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.StackPane;
 import javafx.stage.Stage;
 import javafx.stage.Window;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.FeedSettings;
@@ -56,6 +57,7 @@ import org.gavel.protocol.web.EventProfile;
 /** The window: rail, bars, and the screens of which one is in front. Lives on the FX thread. */
 @SuppressWarnings("this-escape") // Only the test fixture EveryExport extends it.
 public class MainWindow extends ScreenHost implements Keys.Window {
+    private final AppClock clock;
     private final Stage stage;
     private final PreferencesStore store;
     private final boolean readOnly;
@@ -91,7 +93,8 @@ public class MainWindow extends ScreenHost implements Keys.Window {
      * @param feed     what is looked at first
      * @param settings where to look when live
      */
-    public MainWindow(Stage stage, ClusterFeed feed, FeedSettings settings, FeedSource source, PreferencesStore store, boolean readOnly) {
+    public MainWindow(Stage stage, ClusterFeed feed, FeedSettings settings, FeedSource source, PreferencesStore store, boolean readOnly, AppClock clock) {
+        this.clock = clock;
         this.stage = stage;
         this.store = store;
         this.source = source;
@@ -114,7 +117,7 @@ public class MainWindow extends ScreenHost implements Keys.Window {
         overlays = new Overlays(root, this::frontRoot);
         Presentation presentation = new Presentation(stage, this);
         letters = new FontSize(scene, presentation.isOn(), preferences);
-        Screens.create(auctions).forEach(this::add);
+        Screens.create(auctions, clock).forEach(this::add);
         preferences.addListener((property, before, now) -> onPreferences(now));
         letters.px().addListener(change -> dress());
         dress();
@@ -295,6 +298,11 @@ public class MainWindow extends ScreenHost implements Keys.Window {
             rail.arrange(true, true);
             screen(first).shown();
         });
+    }
+
+    @Override
+    public AppClock clock() {
+        return clock;
     }
 
     @Override

@@ -59,7 +59,7 @@ public final class NotesExport {
             throw new IllegalStateException("The app has no messages of the last election. Export the next one.");
         }
         NotesPage page = onFxThread(() -> {
-            NotesPage built = new NotesPage(content, diagram);
+            NotesPage built = new NotesPage(content, diagram, desk.clock());
             Theme.lighten(new Scene(built), desk.window().getScene());
             return built;
         });

@@ -118,7 +118,7 @@ final class RewindController implements Rewind {
                     "It happened before the app connected. The nodes' own events from that time are on the Timeline."));
             return;
         } else if (!replaying) {
-            recorder.replay(live.feed().cluster(), live.view().get().elections().all())
+            recorder.replay(live.feed().cluster(), live.view().get().elections().all(), live.clock())
                     .ifPresent(replay -> {
                         // Otherwise the first frame shows the beginning of the recording.
                         replay.seek(election.fromMs());

@@ -11,6 +11,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.stage.Window;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FailedFeed;
 import org.gavel.desktop.model.ClusterView;
@@ -119,6 +120,11 @@ final class RewindScreens extends ScreenHost {
     @Override
     public ClusterFeed feed() {
         return feed;
+    }
+
+    @Override
+    public AppClock clock() {
+        return live.clock();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.gavel.desktop.shell;
 
 import java.util.List;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.screens.auctions.AuctionsScreen;
 import org.gavel.desktop.screens.charts.ChartsScreen;
 import org.gavel.desktop.screens.checkout.CheckoutScreen;
@@ -21,9 +22,9 @@ final class Screens {
         return List.of(new ClusterScreen(AuctionsScreen.replayPanel()), new TimelineScreen(), new ChartsScreen());
     }
 
-    static List<Screen> create(AuctionsScreen auctions) {
+    static List<Screen> create(AuctionsScreen auctions, AppClock clock) {
         return List.of(new ClusterScreen(auctions.bidPanel()), auctions, new TimelineScreen(), new ChartsScreen(),
-            new PreferencesScreen(), new LearnScreen(), new CheckoutScreen(),
+            new PreferencesScreen(), new LearnScreen(clock), new CheckoutScreen(),
             new OverviewScreen(auctions.saleControls()), new GuestsScreen());
     }
 }

@@ -12,6 +12,7 @@ import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.stage.FileChooser;
 import javafx.stage.Window;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.model.ClusterView;
@@ -44,6 +45,8 @@ public interface Desk {
      * nobody calls {@code Platform.runLater}.
      */
     Executor ui();
+
+    AppClock clock();
 
     /** The newest picture. */
     ReadOnlyObjectProperty<ClusterView> view();

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.replay.Recorder;
 import org.gavel.desktop.model.replay.ReplayFeed;
@@ -38,7 +39,8 @@ final class RecordingTarget implements FuzzTarget {
 
     @Override
     public boolean read(byte[] input, Path folder) throws IOException {
-        try (ReplayFeed feed = ReplayFeed.open(Files.write(folder.resolve("recording.jsonl"), input))) {
+        try (ReplayFeed feed =
+                ReplayFeed.open(Files.write(folder.resolve("recording.jsonl"), input), AppClock.SYSTEM)) {
             feed.play(false);
             feed.seek(feed.endMs());
             new ClusterModel().absorb(feed.take());

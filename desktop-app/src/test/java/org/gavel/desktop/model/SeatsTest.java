@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.replay.Recorder;
 import org.gavel.desktop.model.replay.ReplayFeed;
 import org.gavel.desktop.testing.WatchedWorld;
@@ -76,10 +77,14 @@ class SeatsTest {
         assertThat(watched.view().elections().all()).hasSizeGreaterThanOrEqualTo(4);
         assertThat(reordered).as("the restarts changed the seats").isTrue();
 
-        replay(recorder.replay("lab", watched.view().elections().all()).orElseThrow(), settledMs, random);
+        replay(
+                recorder.replay("lab", watched.view().elections().all(), AppClock.SYSTEM)
+                        .orElseThrow(),
+                settledMs,
+                random);
         Path file = folder.resolve("recording.jsonl");
         recorder.write(file, "lab");
-        replay(ReplayFeed.open(file), settledMs, random);
+        replay(ReplayFeed.open(file, AppClock.SYSTEM), settledMs, random);
     }
 
     private void crashAndRestart(SimulatedNode node, Random random) {

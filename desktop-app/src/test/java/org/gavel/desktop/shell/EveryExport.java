@@ -23,6 +23,7 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.stage.FileChooser;
 import javafx.stage.Stage;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.preferences.PreferencesStore;
@@ -77,7 +78,8 @@ final class EveryExport {
                         new FeedSettings("lab", 45_454, "loopback", List.of(), new Uid(7), "mika", null),
                         TestWindow.sameFeed(feed),
                         PreferencesStore.inMemory(TestWindow.preferences()),
-                        false) {
+                        false,
+                        AppClock.SYSTEM) {
                     @Override
                     public Optional<Path> chooseFileToSave(
                             String title, String name, FileChooser.ExtensionFilter... filters) {

@@ -9,6 +9,7 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.FailedFeed;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.FeedSettings;
@@ -75,7 +76,7 @@ class ModesTest {
 
     @Test
     void shouldPlayStepAndScrubARecording() throws IOException {
-        try (TestWindow window = TestWindow.open(ReplayFeed.open(recorded()))) {
+        try (TestWindow window = TestWindow.open(ReplayFeed.open(recorded(), AppClock.SYSTEM))) {
             TestWindow.await("three nodes", () -> window.window().view().get().nodes().size() == 3);
             assertThat(text(window, Ids.MODE_CHIP)).matches("Replay|Paused at .*");
             assertThat(isSeen(window, Ids.REPLAY_BAR)).isTrue();
@@ -95,7 +96,7 @@ class ModesTest {
     void shouldOfferNothingInARecordingThatOnlyALiveClusterCanDo() throws IOException {
         Path late = folder.resolve("late.jsonl");
         java.nio.file.Files.writeString(late, "{\"gavelTrace\":1,\"cluster\":\"x\"}\n{\"atMs\":1,\"lost\":\"01\"}\n{\"atMs\":90001,\"lost\":\"01\"}\n");
-        ReplayFeed feed = ReplayFeed.open(late);
+        ReplayFeed feed = ReplayFeed.open(late, AppClock.SYSTEM);
         feed.play(false);
         try (TestWindow window = TestWindow.open(feed)) {
             TestWindow.await("it says why nobody is seen", () -> robot.lookup("No nodes at this point in the recording").tryQuery().isPresent());
@@ -110,7 +111,7 @@ class ModesTest {
 
     @Test
     void shouldKeepTheReplaysDialsApart() throws IOException {
-        try (TestWindow window = TestWindow.open(ReplayFeed.open(recorded()))) {
+        try (TestWindow window = TestWindow.open(ReplayFeed.open(recorded(), AppClock.SYSTEM))) {
             TestWindow.await("three nodes", () -> window.window().view().get().nodes().size() == 3);
             TestWindow.run(() -> {
                 window.window().scene().getRoot().applyCss();

@@ -13,6 +13,7 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.layout.StackPane;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Feeds;
@@ -56,6 +57,7 @@ public final class FakeDesk {
 
     public Desk desk() {
         return proxy(Desk.class, (proxy, method, arguments) -> switch (method.getName()) {
+            case "clock" -> AppClock.SYSTEM;
             case "house" -> house;
             case "phones" -> phones;
             case "overlays" -> overlays;

@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javafx.application.Platform;
 import javafx.stage.Stage;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.model.preferences.Preferences;
@@ -58,7 +59,7 @@ public final class TestWindow implements AutoCloseable {
         }
         return call(() -> {
             Stage stage = new Stage();
-            MainWindow window = new MainWindow(stage, feed, settings, source, PreferencesStore.inMemory(preferences), readOnly);
+            MainWindow window = new MainWindow(stage, feed, settings, source, PreferencesStore.inMemory(preferences), readOnly, AppClock.SYSTEM);
             Tooltips.suppressIn(window.scene());
             stage.setWidth(width);
             stage.setHeight(height);

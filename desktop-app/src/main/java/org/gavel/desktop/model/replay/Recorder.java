@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
@@ -126,8 +127,8 @@ public final class Recorder {
      * @param elections that were told of meanwhile
      * @return empty if nothing was heard
      */
-    public Optional<ReplayFeed> replay(String cluster, List<Election> elections) {
+    public Optional<ReplayFeed> replay(String cluster, List<Election> elections, AppClock clock) {
         return moments.isEmpty() ? Optional.empty()
-            : Optional.of(new ReplayFeed(new TraceFile.Recording(cluster, all()), "recorded by this app", elections, seats.seats(), System::nanoTime));
+            : Optional.of(new ReplayFeed(new TraceFile.Recording(cluster, all()), "recorded by this app", elections, seats.seats(), clock::elapsedNs));
     }
 }

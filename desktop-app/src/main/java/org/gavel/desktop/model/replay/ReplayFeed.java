@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.FeedMode;
@@ -76,9 +77,9 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
      *
      * @throws UncheckedIOException with a sentence that names the file or the line, and what is wrong with it
      */
-    public static ReplayFeed open(Path file) {
+    public static ReplayFeed open(Path file, AppClock clock) {
         try {
-            return new ReplayFeed(TraceFile.read(file), String.valueOf(file.getFileName()), System::nanoTime);
+            return new ReplayFeed(TraceFile.read(file), String.valueOf(file.getFileName()), clock::elapsedNs);
         } catch (FileSystemException e) {
             throw new UncheckedIOException("the recording " + file + " cannot be read (" + FileTrouble.reason(e) + ")", e);
         } catch (IOException e) {
@@ -91,9 +92,9 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
      *
      * @param name where others have the file's
      */
-    public static ReplayFeed of(String name, List<String> lines) {
+    public static ReplayFeed of(String name, List<String> lines, AppClock clock) {
         try {
-            return new ReplayFeed(TraceFile.of(lines), name, System::nanoTime);
+            return new ReplayFeed(TraceFile.of(lines), name, clock::elapsedNs);
         } catch (MalformedException e) {
             throw new IllegalArgumentException(name, e);
         }

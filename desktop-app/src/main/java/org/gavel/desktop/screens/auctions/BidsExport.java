@@ -3,7 +3,6 @@ package org.gavel.desktop.screens.auctions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +33,7 @@ final class BidsExport {
     static void ask(Desk desk, BoardModel model) {
         desk.chooseFileToSave(
                         "Export the bids of all auctions",
-                        "bids-" + LocalDate.now() + ".csv",
+                        "bids-" + desk.clock().today() + ".csv",
                         new FileChooser.ExtensionFilter("CSV (this computer's regional format)", "*.csv"),
                         new FileChooser.ExtensionFilter("All files", "*"))
                 .ifPresent(file -> export(desk, model, file));

@@ -75,7 +75,8 @@ final class EventSaleList extends VBox {
             Optional<Amount> amount = EventTotals.ofSale(source.ledger(), sale);
             amount.ifPresent(amounts::add);
             EventSaleRow row = rows.computeIfAbsent(sale.id(), id -> new EventSaleRow(id, controls, desk.readOnly()));
-            row.show(sale, amount, photos.firstOf(sale), mostPhotos);
+            row.show(
+                    sale, amount, photos.firstOf(sale), mostPhotos, desk.clock().now());
             shown.add(row);
         }
         if (!list.getChildren().equals(shown)) {

@@ -61,7 +61,7 @@ final class EventSaleRow extends HBox {
         widthProperty().addListener((property, was, now) -> Visibility.show(getWidth() >= PHOTOS_FROM_PX, thumbnails));
     }
 
-    void show(SaleSummary sale, Optional<Amount> sum, List<Photo> photos, int mostPhotos) {
+    void show(SaleSummary sale, Optional<Amount> sum, List<Photo> photos, int mostPhotos, ZonedDateTime now) {
         SaleStep wanted = SaleStep.of(sale);
         step = readOnly && wanted.isDue() ? SaleStep.OPEN : wanted;
         thumbnails.show(photos, mostPhotos);
@@ -69,7 +69,7 @@ final class EventSaleRow extends HBox {
         progress.setText(sale.details()
                 .map(info -> LotText.capitalised(info.way()) + " · " + progress(info))
                 .orElse("Waiting for the computers that have its lots"));
-        state.setText(wanted == SaleStep.END ? "No lots are left" : state(sale));
+        state.setText(wanted == SaleStep.END ? "No lots are left" : state(sale, now));
         BiddingStyles.set(
                 state,
                 "label",
@@ -84,10 +84,10 @@ final class EventSaleRow extends HBox {
         BiddingStyles.set(next, "button", step.isDue() ? "accent" : "plain");
     }
 
-    private static String state(SaleSummary sale) {
+    private static String state(SaleSummary sale, ZonedDateTime now) {
         return sale.details()
                 .filter(any -> sale.state() == BiddingState.OPEN)
-                .flatMap(info -> ClosingSentences.of(info, ZonedDateTime.now()))
+                .flatMap(info -> ClosingSentences.of(info, now))
                 .map(LotText::capitalised)
                 .orElse(sale.state().words());
     }

@@ -1,10 +1,8 @@
 package org.gavel.desktop.screens.auctions;
 
-import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.gavel.desktop.feed.Failures;
@@ -47,9 +45,9 @@ final class StartController {
         this.desk = desk;
         this.onStarted = onStarted;
         this.onLeave = onLeave;
-        items = new ItemSearchModel(desk::house, desk.ui(), () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        items = new ItemSearchModel(desk::house, desk.ui(), desk.clock()::elapsedMs);
         form = new StartForm(
-                Clock.systemDefaultZone(),
+                desk.clock(),
                 items,
                 new ItemPicker.Actions(this::addItem, this::editItem, this::removeItem),
                 request -> desk.feeds().withName(() -> start(request)),

@@ -1,6 +1,5 @@
 package org.gavel.desktop.screens.auctions;
 
-import java.time.Clock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.fxml.FXML;
@@ -10,6 +9,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Ids;
@@ -56,7 +56,7 @@ public final class StartForm {
     private Button cancel;
     private boolean underWay;
 
-    StartForm(Clock clock, ItemSearchModel items, ItemPicker.Actions actions, Consumer<StartRequest> onStart, Runnable onCancel) {
+    StartForm(AppClock clock, ItemSearchModel items, ItemPicker.Actions actions, Consumer<StartRequest> onStart, Runnable onCancel) {
         this.items = items;
         model = new StartModel(clock);
         picker = new ItemPicker(items, actions);

@@ -1,10 +1,10 @@
 package org.gavel.desktop.screens.auctions;
 
-import java.time.Clock;
 import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.SampleItems;
@@ -23,14 +23,14 @@ final class StartModel {
     private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
     private static final DateTimeFormatter LATER = DateTimeFormatter.ofPattern("EEE d MMM, HH:mm", Locale.ENGLISH);
 
-    private final Clock clock;
+    private final AppClock clock;
     private ItemInfo item;
     private String duration = DURATION;
     private String startPrice = "";
     private String reserve = "";
     private boolean mine;
 
-    StartModel(Clock clock) {
+    StartModel(AppClock clock) {
         this.clock = clock;
     }
 
@@ -73,7 +73,7 @@ final class StartModel {
     }
 
     private long durationMs() {
-        return Durations.parseAuction(duration, ZonedDateTime.now(clock));
+        return Durations.parseAuction(duration, clock.now());
     }
 
     String durationComplaint() {
@@ -87,7 +87,7 @@ final class StartModel {
 
     /** '10:00 long, until about 20:42'. */
     String durationUnderstood() {
-        ZonedDateTime now = ZonedDateTime.now(clock);
+        ZonedDateTime now = clock.now();
         ZonedDateTime end = now.plus(Duration.ofMillis(durationMs()));
         return Durations.clock(durationMs()) + ", ends at " + end.format(end.toLocalDate().equals(now.toLocalDate()) ? TODAY : LATER);
     }

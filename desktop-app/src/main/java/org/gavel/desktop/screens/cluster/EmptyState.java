@@ -30,7 +30,7 @@ final class EmptyState {
     private ClusterFeed shownFeed;
     private EmptyModel shown;
     private List<String> others = List.of();
-    private long searchedAtNs = System.nanoTime() - SEARCH_PERIOD_NS;
+    private long searchedAtNs;
 
     @FXML
     private Label title;
@@ -52,6 +52,7 @@ final class EmptyState {
 
     EmptyState(Desk desk, NodeActions actions) {
         this.desk = desk;
+        searchedAtNs = desk.clock().elapsedNs() - SEARCH_PERIOD_NS;
         root = Fxml.load(this, "empty.fxml");
         startNode.setOnAction(event -> actions.addNode());
     }
@@ -62,7 +63,9 @@ final class EmptyState {
 
     void refresh() {
         EmptyModel model = new EmptyModel(desk.feed().mode(), desk.feed().nodesOfItsOwn(), desk.settings(), others);
-        if (model.isSearching() && Visibility.isVisible(root) && System.nanoTime() - searchedAtNs >= SEARCH_PERIOD_NS) {
+        if (model.isSearching()
+                && Visibility.isVisible(root)
+                && desk.clock().elapsedNs() - searchedAtNs >= SEARCH_PERIOD_NS) {
             search(model.settings());
         }
         if (model.equals(shown) && desk.feed() == shownFeed) {
@@ -79,7 +82,7 @@ final class EmptyState {
     }
 
     private void search(FeedSettings settings) {
-        searchedAtNs = System.nanoTime();
+        searchedAtNs = desk.clock().elapsedNs();
         desk.feeds().search(settings.bind(), settings).thenAccept(found -> {
             others = found.stream()
                     .map(cluster -> cluster.listing().name())

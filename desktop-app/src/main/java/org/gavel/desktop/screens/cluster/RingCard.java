@@ -86,7 +86,7 @@ final class RingCard {
         this.power = power;
         this.actions = actions;
         root = Fxml.load(this, "ring-card.fxml");
-        ring = new RingPane(select);
+        ring = new RingPane(select, desk.clock());
         ring.addEventHandler(ContextMenuEvent.CONTEXT_MENU_REQUESTED, this::onMenu);
         ring.onRestart(this::canRestart, uid -> actions.perform(NodeAction.RESTART, uid));
         faultMenu = new FaultMenu(desk, actions, checkAuction);

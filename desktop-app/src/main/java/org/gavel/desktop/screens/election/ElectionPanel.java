@@ -1,7 +1,6 @@
 package org.gavel.desktop.screens.election;
 
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
@@ -31,7 +30,7 @@ public final class ElectionPanel {
 
     private final Desk desk;
     private final boolean inLesson;
-    private final ElectionPlayer player = new ElectionPlayer(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    private final ElectionPlayer player;
     private final RecordingHold hold = new RecordingHold();
     private final StackPane slot = new StackPane();
     private final StackPane side = new StackPane();
@@ -48,6 +47,7 @@ public final class ElectionPanel {
 
     private ElectionPanel(Desk desk, boolean inLesson) {
         this.desk = desk;
+        player = new ElectionPlayer(desk.clock()::elapsedMs);
         this.inLesson = inLesson;
         slot.setMinSize(0, 0);
         side.setMinSize(0, 0);

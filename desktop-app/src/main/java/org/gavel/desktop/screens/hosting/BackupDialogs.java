@@ -5,7 +5,6 @@ import static org.gavel.desktop.screens.hosting.HostingDialogs.GAP_PX;
 import java.io.File;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Optional;
@@ -66,7 +65,7 @@ public final class BackupDialogs {
     private void save(KnownEvent event, boolean oldCopy) {
         String name = RestoredName.original(event.name())
                 + (oldCopy ? "-old-copy" : "")
-                + STAMP.format(LocalDateTime.now())
+                + STAMP.format(desk.clock().now())
                 + EXTENSION;
         VBox form = new VBox(
                 GAP_PX,

@@ -1,7 +1,5 @@
 package org.gavel.desktop.screens.hosting;
 
-import java.time.LocalTime;
-import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CompletableFuture;
@@ -37,12 +35,12 @@ public record BiddingStart(Desk desk, SaleInfo sale) {
 
     private String firstEnd() {
         if (sale.plannedCloseMs() != null) {
-            return " It " + ClosingSentences.of(sale, ZonedDateTime.now()).orElseThrow() + ".";
+            return " It " + ClosingSentences.of(sale, desk.clock().now()).orElseThrow() + ".";
         }
         return sale.terms() == null
                 ? ""
                 : " The first ends at about "
-                        + END_TIME.format(LocalTime.now().plus(sale.terms().eachMs(), ChronoUnit.MILLIS)) + ".";
+                        + END_TIME.format(desk.clock().now().plus(sale.terms().eachMs(), ChronoUnit.MILLIS)) + ".";
     }
 
     /** Starts the sale once the user has confirmed it. */

@@ -3,11 +3,8 @@ package org.gavel.desktop.screens.learn;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -18,6 +15,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.stage.FileChooser;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
@@ -33,13 +31,13 @@ import org.gavel.node.verification.mutation.BrokenRule;
 
 /** The Learn screen. It shows either the lists of lessons and rules, or one lesson beside the ring on which it runs. */
 public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Actions {
-    private final LearnModel model = new LearnModel(System::nanoTime);
+    private final LearnModel model;
     private final HBox lists = new HBox();
-    private final LessonRing ring = new LessonRing();
-    private final PageCard page = new PageCard(model, this);
+    private final LessonRing ring;
+    private final PageCard page;
     private final BorderPane playing = new BorderPane();
-    private final RulePage rule = new RulePage(this);
-    private final StackPane root = new StackPane(lists, playing, rule);
+    private final RulePage rule;
+    private final StackPane root;
     private List<String> names = List.of();
     private List<Lesson> lessons = List.of();
     private LessonsCard list;
@@ -50,6 +48,14 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     private int lessonIndex;
 
     private Path file;
+
+    public LearnScreen(AppClock clock) {
+        model = new LearnModel(clock::elapsedNs);
+        ring = new LessonRing(clock);
+        page = new PageCard(model, this);
+        rule = new RulePage(this, clock);
+        root = new StackPane(lists, playing, rule);
+    }
 
     @Override
     public ScreenId id() {
@@ -164,7 +170,7 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     }
 
     private void saveResults() {
-        model.results().save(desk, desk.preferences().get().name(), LocalDate.now(ZoneId.systemDefault()));
+        model.results().save(desk, desk.preferences().get().name(), desk.clock().today());
     }
 
     private void chooseFile() {
@@ -240,7 +246,7 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
 
     private void show() {
         stage.showRing(model.tick(), model.partition(), model.auction().stream().toList());
-        model.update(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), stage.isPresentingElection());
+        model.update(desk.clock().elapsedMs(), stage.isPresentingElection());
         stage.showCards(model.playback());
         if (page.show() && root.getScene() != null && !(root.getScene().getFocusOwner() instanceof Button)) {
             page.focusPage();

@@ -6,6 +6,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Partition;
@@ -20,8 +21,8 @@ import org.gavel.protocol.identity.Uid;
 
 /** Shows the ring of a simulated cluster, its legend, and one line about the selected node. */
 final class LessonRing extends VBox {
-    private final RingPane ring = new RingPane(this::select);
-    private final RingLegend legend = new RingLegend(ring);
+    private final RingPane ring;
+    private final RingLegend legend;
     private final Label chosen = Labels.wrapping("", "caption", "card-footer");
 
     private int fontPx = Preferences.FONT_PX;
@@ -29,7 +30,9 @@ final class LessonRing extends VBox {
     private ClusterView view = ClusterView.EMPTY;
     private List<BoardLine> board = List.of();
 
-    LessonRing() {
+    LessonRing(AppClock clock) {
+        ring = new RingPane(this::select, clock);
+        legend = new RingLegend(ring);
         getStyleClass().addAll("card", "flush", "lesson-ring");
         setMinSize(0, 0);
         Label simulated = Labels.untruncated("Simulated", "chip");

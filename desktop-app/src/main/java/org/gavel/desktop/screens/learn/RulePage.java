@@ -2,7 +2,6 @@ package org.gavel.desktop.screens.learn;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -13,6 +12,7 @@ import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.model.replay.ReplayFeed;
@@ -29,7 +29,8 @@ import org.gavel.node.verification.mutation.BrokenRule;
  * description of each step.
  */
 final class RulePage extends BorderPane {
-    private final LessonRing ring = new LessonRing();
+    private final AppClock clock;
+    private final LessonRing ring;
     private final Label title = Labels.of("", "headline");
     /** A run with the rule has no moment of failure to wait for, so its verdict is in sight from the start. */
     private final Label verdict =
@@ -58,7 +59,9 @@ final class RulePage extends BorderPane {
         void openReplay(ReplayFeed scenario);
     }
 
-    RulePage(Actions actions) {
+    RulePage(Actions actions, AppClock clock) {
+        this.clock = clock;
+        ring = new LessonRing(clock);
         getStyleClass().addAll("page", "learn-playing");
         title.setWrapText(true);
         lines.getStyleClass().add("lesson-lines");
@@ -112,7 +115,7 @@ final class RulePage extends BorderPane {
 
     void begin(BrokenRule rule) {
         close();
-        run = new RuleRun(rule);
+        run = new RuleRun(rule, clock);
         title.setText(RulesCard.title(rule));
         ring.clear();
         setVisible(true);
@@ -158,7 +161,7 @@ final class RulePage extends BorderPane {
                         .map(group -> new LessonAuction(
                                 group.auctionId(), group.auctionId(), group.priceCents(), group.bids()))
                         .toList());
-        logs.update(run.logsSoFar(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), stage.isPresentingElection());
+        logs.update(run.logsSoFar(), clock.elapsedMs(), stage.isPresentingElection());
         stage.showCards(logs);
         boolean presenting = stage.isPresentingElection() || logs.isBehind();
         run.pause(presenting);

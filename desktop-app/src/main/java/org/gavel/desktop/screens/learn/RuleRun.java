@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.learn;
 
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
@@ -23,6 +24,7 @@ final class RuleRun implements AutoCloseable {
     private static final double MIN_DURATION_MS = 10_000;
 
     private final BrokenRule rule;
+    private final AppClock clock;
     private volatile RuleFinding found;
     private volatile String failure = "";
     private volatile int scenarios;
@@ -34,7 +36,8 @@ final class RuleRun implements AutoCloseable {
     private boolean restarted;
     private boolean paused;
 
-    RuleRun(BrokenRule rule) {
+    RuleRun(BrokenRule rule, AppClock clock) {
+        this.clock = clock;
         this.rule = rule;
         Thread search = new Thread(this::search, "rule-search");
         search.setDaemon(true);
@@ -91,7 +94,7 @@ final class RuleRun implements AutoCloseable {
     /** Returns a new replay of the scenario. */
     ReplayFeed recording() {
         return ReplayFeed.of(
-                rule.name() + (kept ? ", kept" : ", broken"), scenario().recording());
+                rule.name() + (kept ? ", kept" : ", broken"), scenario().recording(), clock);
     }
 
     private ScenarioResult scenario() {

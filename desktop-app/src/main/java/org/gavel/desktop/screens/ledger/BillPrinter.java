@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.util.List;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
@@ -30,8 +29,8 @@ public final class BillPrinter {
         desk.notifyFailure(
                 desk.house()
                         .webDirectory()
-                        .thenApplyAsync(
-                                directory -> write(BillsPage.html(ledger, directory.event(), bills, LocalDate.now())))
+                        .thenApplyAsync(directory -> write(BillsPage.html(
+                                ledger, directory.event(), bills, desk.clock().today())))
                         .thenAcceptAsync(
                                 page -> {
                                     desk.openInBrowser(page);

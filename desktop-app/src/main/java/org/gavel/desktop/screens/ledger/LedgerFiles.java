@@ -1,7 +1,6 @@
 package org.gavel.desktop.screens.ledger;
 
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -57,7 +56,10 @@ public final class LedgerFiles {
             desk.notify(Notice.warning("No bills", "Nothing has been sold or charged yet."));
         } else {
             withDirectory(directory -> page(
-                    "Save the bills", name, () -> BillsPage.html(ledger, directory.event(), bills, LocalDate.now())));
+                    "Save the bills",
+                    name,
+                    () -> BillsPage.html(
+                            ledger, directory.event(), bills, desk.clock().today())));
         }
     }
 

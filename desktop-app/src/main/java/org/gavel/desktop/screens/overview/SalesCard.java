@@ -1,6 +1,5 @@
 package org.gavel.desktop.screens.overview;
 
-import java.time.ZonedDateTime;
 import java.util.List;
 import javafx.geometry.Pos;
 import javafx.scene.Node;
@@ -10,6 +9,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.screens.bidform.Photo;
@@ -38,6 +38,7 @@ final class SalesCard extends VBox {
     private final SaleControls controls;
     private final PublishedPhotos photos;
     private final boolean readOnly;
+    private final AppClock clock;
     private final VBox rows = new VBox();
     private final Label loading = Labels.of("", "subtle", "sale-row", "divided");
     private List<Line> shown;
@@ -59,6 +60,7 @@ final class SalesCard extends VBox {
     SalesCard(Desk desk, SaleControls controls) {
         this.controls = controls;
         readOnly = desk.readOnly();
+        clock = desk.clock();
         photos = new PublishedPhotos(desk);
         getStyleClass().addAll("card", "sales-card");
         Label title = Labels.of("Sales", "title");
@@ -112,15 +114,15 @@ final class SalesCard extends VBox {
                 sale.id(),
                 sale.title(),
                 detail,
-                sale.details().map(SalesCard::closing).orElse(""),
+                sale.details().map(this::closing).orElse(""),
                 sale.state(),
                 sale.details().isPresent(),
                 photos.firstOf(sale));
     }
 
-    private static String closing(SaleInfo sale) {
+    private String closing(SaleInfo sale) {
         boolean lasts = sale.saleWay() == SaleWay.SILENT && sale.phase() == SalePhase.PREPARED && sale.terms() != null;
-        return ClosingSentences.of(sale, ZonedDateTime.now())
+        return ClosingSentences.of(sale, clock.now())
                 .map(phrase -> Character.toUpperCase(phrase.charAt(0)) + phrase.substring(1))
                 .orElse(lasts ? "Closes " + Durations.clock(sale.terms().eachMs()) + " after the start" : "");
     }

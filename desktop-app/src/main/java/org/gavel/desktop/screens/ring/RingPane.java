@@ -22,6 +22,7 @@ import javafx.geometry.Bounds;
 import javafx.scene.Group;
 import javafx.scene.layout.Pane;
 import javafx.stage.Stage;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.DeposedLeader;
 import org.gavel.desktop.model.ElectionScene;
@@ -59,7 +60,6 @@ public final class RingPane extends Pane {
     private static final double READABLE_PER_NODE_EM = 0.5;
     private static final double READABLE_PER_SIDE_EM = 9;
     private static final double REPLAY_MARGIN = 10;
-    private static final long NS_PER_MS = 1_000_000;
 
     /** The kinds of node and the other marks that are in the picture. */
     record OnShow(Set<Kind> kinds, Set<Mark> marks) {}
@@ -68,6 +68,7 @@ public final class RingPane extends Pane {
     private record Room(List<List<Uid>> sides, double width, double height, double fontPx) {}
 
     private final Consumer<Uid> select;
+    private final AppClock clock;
 
     private final ArrowLayer links = new ArrowLayer();
     private final PartitionLayer cuts = new PartitionLayer();
@@ -113,7 +114,8 @@ public final class RingPane extends Pane {
     private boolean animating;
 
     /** @param select receives the node that the user selects */
-    public RingPane(Consumer<Uid> select) {
+    public RingPane(Consumer<Uid> select, AppClock clock) {
+        this.clock = clock;
         this.select = select;
         setId(Ids.Cluster.RING);
         getStyleClass().add("ring");
@@ -169,7 +171,7 @@ public final class RingPane extends Pane {
         if (tick.reset()) {
             rest();
         } else {
-            bids.absorb(tick.events(), clockMs());
+            bids.absorb(tick.events(), clock.elapsedMs());
         }
     }
 
@@ -313,7 +315,7 @@ public final class RingPane extends Pane {
         Map<Uid, Detection> detected = detections.at(view);
         // The areas already explain why the sides of a partition miss each other.
         detected.values().removeIf(detection -> split.isPresent() && !detection.silent());
-        pulses.show(focus, partition, seating, still, clockMs(), marks);
+        pulses.show(focus, partition, seating, still, clock.elapsedMs(), marks);
         ElectionScene scene = view.elections().scene();
         GroupAccount account = view.accounts().inFocus(scene.isShown() ? scene.auctionId() : chosen);
         drawNodes(focus, account, detected, marks);
@@ -462,7 +464,7 @@ public final class RingPane extends Pane {
     }
 
     private void move() {
-        long clockMs = clockMs();
+        long clockMs = clock.elapsedMs();
         pulses.move(clockMs);
         boolean electing = tokens.move(clockMs);
         boolean bidding = bids.move(clockMs);
@@ -482,9 +484,5 @@ public final class RingPane extends Pane {
             timer.stop();
         }
         animating = wanted;
-    }
-
-    private static long clockMs() {
-        return System.nanoTime() / NS_PER_MS;
     }
 }

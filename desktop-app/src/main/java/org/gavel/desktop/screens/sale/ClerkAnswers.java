@@ -23,9 +23,9 @@ final class ClerkAnswers {
     private ClerkAnswers() {}
 
     /** Returns the answer, or an empty string if the screen shows the effect by itself. */
-    static String of(SaleModel sale, SaleWord command, BidResult result) {
+    static String of(SaleModel sale, SaleWord command, BidResult result, ZonedDateTime now) {
         return result.accepted()
-                ? effect(sale, command, result)
+                ? effect(sale, command, result, now)
                 : ClerkLine.withSlashes(rejection(sale, command, result));
     }
 
@@ -47,7 +47,7 @@ final class ClerkAnswers {
                 : SaleSentences.rejection(result.outcome().why(), sale.money()::format);
     }
 
-    private static String effect(SaleModel sale, SaleWord command, BidResult result) {
+    private static String effect(SaleModel sale, SaleWord command, BidResult result, ZonedDateTime now) {
         if (command.bidKind() != null) {
             return bid(sale, command, result);
         }
@@ -55,7 +55,7 @@ final class ClerkAnswers {
             return "";
         }
         String sentence = LotText.capitalised(LotText.sentences(sale).answer(command, result.outcome()));
-        return command.action() == SaleAction.PADDLE ? sentence : sentence + "." + hint(sale, command, result);
+        return command.action() == SaleAction.PADDLE ? sentence : sentence + "." + hint(sale, command, result, now);
     }
 
     private static String bid(SaleModel sale, SaleWord bid, BidResult result) {
@@ -76,11 +76,11 @@ final class ClerkAnswers {
     }
 
     /** Returns what only the clerk needs to know after a command, with a space before it, or an empty string. */
-    private static String hint(SaleModel sale, SaleWord command, BidResult result) {
+    private static String hint(SaleModel sale, SaleWord command, BidResult result, ZonedDateTime now) {
         SaleAction action = command.action();
         LotRow row = sale.row(result.outcome().lot());
         if (action == SaleAction.CLOSES) {
-            return " The sale closes at " + ClosingSentences.time(command.atMs(), ZonedDateTime.now())
+            return " The sale closes at " + ClosingSentences.time(command.atMs(), now)
                     + (sale.info().phase() == SalePhase.PAUSED ? ", plus the time until this break ends." : ".");
         }
         if (action == SaleAction.UNDO && (row == null || !row.lot().hasFixedPrice())) {

@@ -14,6 +14,7 @@ import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.node.client.prompts.ClerkQuestion;
 import org.gavel.node.client.prompts.RemovalSentences;
@@ -39,6 +40,7 @@ final class ClerkController {
     private final BiFunction<String, SaleWord, CompletableFuture<BidResult>> house;
     private final BiFunction<String, SaleWord, CompletableFuture<RemovalPreview>> previews;
     private final Executor ui;
+    private final AppClock appClock;
     private final LongSupplier clockMs;
     private final Runnable changed;
     private final DisplayedPrice askingPrice = new DisplayedPrice();
@@ -75,11 +77,13 @@ final class ClerkController {
             BiFunction<String, SaleWord, CompletableFuture<BidResult>> house,
             BiFunction<String, SaleWord, CompletableFuture<RemovalPreview>> previews,
             Executor ui,
+            AppClock appClock,
             LongSupplier clockMs,
             Runnable changed) {
         this.house = house;
         this.previews = previews;
         this.ui = ui;
+        this.appClock = appClock;
         this.clockMs = clockMs;
         this.changed = changed;
     }
@@ -268,7 +272,10 @@ final class ClerkController {
                             if (failure != null) {
                                 replied(line, whose + Failures.message(failure), true);
                             } else {
-                                replied(line, ClerkAnswers.of(target, command, result), !result.accepted());
+                                replied(
+                                        line,
+                                        ClerkAnswers.of(target, command, result, appClock.now()),
+                                        !result.accepted());
                             }
                         },
                         ui);

@@ -1,6 +1,5 @@
 package org.gavel.desktop.screens.sale;
 
-import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -84,9 +83,11 @@ final class ClerkDialogs {
     /** Staff reach this from the Overview too, where they need not be clerks yet. */
     void setClosingTime() {
         SaleInfo info = sale.get().infoAt(desk.view().get().nowMs());
-        TextField time = new TextField(info.closing(System.currentTimeMillis())
-                .map(closing -> ClosingSentences.time(closing.firstAtMs(), ZonedDateTime.now()))
-                .orElse(""));
+        TextField time =
+                new TextField(info.closing(desk.clock().now().toInstant().toEpochMilli())
+                        .map(closing -> ClosingSentences.time(
+                                closing.firstAtMs(), desk.clock().now()))
+                        .orElse(""));
         time.setAccessibleText("Closing time");
         String text =
                 "Type a time such as 21:30 or 9:30pm, after a day such as 14 March unless it is today. A break or an outage postpones it by its length.";
@@ -94,20 +95,20 @@ final class ClerkDialogs {
                 desk,
                 new Question("sale-closes", "When does the sale close?", text, "Set the time", CANCEL),
                 time,
-                ClerkDialogs::closingError,
+                this::closingError,
                 typed -> typed.strip().length() > 2,
                 typed -> desk.feeds()
                         .withClerkName(() -> desk.notifyFailure(
                                 CompletableFuture.completedFuture(typed)
-                                        .thenApply(
-                                                at -> SaleWord.closes(ClosingSentences.parse(at, ZonedDateTime.now())))
+                                        .thenApply(at -> SaleWord.closes(ClosingSentences.parse(
+                                                at, desk.clock().now())))
                                         .thenCompose(command -> ClerkCommands.send(desk.house(), info, command)),
                                 "The closing time was not changed")));
     }
 
-    private static String closingError(String typed) {
+    private String closingError(String typed) {
         try {
-            ClosingSentences.parse(typed, ZonedDateTime.now());
+            ClosingSentences.parse(typed, desk.clock().now());
             return "";
         } catch (IllegalArgumentException e) {
             return LedgerModel.sentence(e.getMessage());
@@ -265,7 +266,11 @@ final class ClerkDialogs {
                 .whenCompleteAsync(
                         (result, failure) -> {
                             String text = failure == null
-                                    ? ClerkAnswers.of(target, command, result)
+                                    ? ClerkAnswers.of(
+                                            target,
+                                            command,
+                                            result,
+                                            desk.clock().now())
                                     : Failures.message(failure);
                             desk.notify(
                                     failure == null && result.accepted()

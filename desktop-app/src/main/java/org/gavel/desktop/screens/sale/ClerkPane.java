@@ -1,6 +1,5 @@
 package org.gavel.desktop.screens.sale;
 
-import java.time.ZonedDateTime;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -91,7 +90,12 @@ final class ClerkPane extends HBox implements SaleTab {
         this.onStep = onStep;
         this.desk = desk;
         controller = new ClerkController(
-                this::say, this::preview, desk.ui(), () -> desk.view().get().nowMs(), this::refresh);
+                this::say,
+                this::preview,
+                desk.ui(),
+                desk.clock(),
+                () -> desk.view().get().nowMs(),
+                this::refresh);
         question = new ClerkQuestionBox(yes -> {
             controller.reply(yes);
             line.clear();
@@ -322,7 +326,7 @@ final class ClerkPane extends HBox implements SaleTab {
     /** A silent sale has no current lot, so the time left takes the place of the price. */
     private void showClosing() {
         SaleInfo now = sale.infoAt(desk.view().get().nowMs());
-        String closing = ClosingSentences.of(now, ZonedDateTime.now()).orElse("");
+        String closing = ClosingSentences.of(now, desk.clock().now()).orElse("");
         OptionalLong leftMs = now.lots().stream()
                 .filter(LotInfo::isOpen)
                 .mapToLong(now::leftMs)

@@ -101,11 +101,12 @@ final class HistoryDialog {
         Button close = overlay.addButton("Close", () -> {});
         close.setId(ID + "-close");
         overlay.setDefault(close);
-        ChangeListener<ClusterView> onTick = (property, was, now) -> follower.follow(sale.historyState());
+        ChangeListener<ClusterView> onTick = (property, was, now) ->
+                follower.follow(sale.historyState(), desk.clock().elapsedMs());
         desk.view().addListener(onTick);
         overlay.setOnClosed(() -> desk.view().removeListener(onTick));
         fill();
-        follower.follow(sale.historyState());
+        follower.follow(sale.historyState(), desk.clock().elapsedMs());
         desk.overlays().show(overlay);
     }
 

@@ -2,7 +2,6 @@ package org.gavel.desktop.screens.sale;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.protocol.auction.HistoryPage;
@@ -42,11 +41,6 @@ final class HistoryFollower {
         this.query = query;
         this.ui = ui;
         this.onAnswer = onAnswer;
-    }
-
-    /** Follows by the real clock, which a simulation's speed does not affect. */
-    void follow(Object stateNow) {
-        follow(stateNow, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
 
     /**

@@ -50,7 +50,9 @@ final class HistoryPresenter {
         }
         boolean isOver = item.clock().equals(ItemView.Clock.ENDED);
         // Of an auction that the app does not follow, only the manager's report shows a change.
-        follower.follow(List.of(sale.historyState(), item.price().bids(), isOver));
+        follower.follow(
+                List.of(sale.historyState(), item.price().bids(), isOver),
+                desk.clock().elapsedMs());
         chart.show(steps, isOver ? endMs : desk.view().get().nowMs(), money);
     }
 

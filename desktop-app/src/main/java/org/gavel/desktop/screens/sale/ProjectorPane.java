@@ -12,6 +12,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.TextAlignment;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.screens.ledger.EventTotals;
@@ -53,6 +54,7 @@ final class ProjectorPane extends VBox {
     private static final double CLOSES_SHARE_MAX = 0.28;
 
     private final Pictures pictures;
+    private final AppClock appClock;
     private final Function<Locale, GuestLanguage> languages;
     private final FittedLabel head = new FittedLabel("room-head", 1.5, 30);
     private final Label clock = Labels.untruncated("", "room-clock");
@@ -70,11 +72,12 @@ final class ProjectorPane extends VBox {
     private final ProjectorTotal total = new ProjectorTotal();
     private final ProjectorCode code = new ProjectorCode();
 
-    ProjectorPane(Pictures pictures) {
-        this(pictures, GuestLanguage::of);
+    ProjectorPane(Pictures pictures, AppClock appClock) {
+        this(pictures, appClock, GuestLanguage::of);
     }
 
-    ProjectorPane(Pictures pictures, Function<Locale, GuestLanguage> languages) {
+    ProjectorPane(Pictures pictures, AppClock appClock, Function<Locale, GuestLanguage> languages) {
+        this.appClock = appClock;
         this.languages = languages;
         this.pictures = pictures;
         getStyleClass().addAll("gavel", "room-screen");
@@ -137,7 +140,7 @@ final class ProjectorPane extends VBox {
         frame.setPrefWidth(getWidth() * (code.isVisible() ? PICTURE_SHARE_BESIDE_CODE : PICTURE_SHARE));
         // Until the settings have been read, it is unknown whether the room may see names.
         boolean paddlesOnly = event.showsPaddlesOnly() || phones.equals(PhoneStatus.SEARCHING);
-        ProjectorView view = ProjectorView.of(words, paddlesOnly, sale, ledger, nowMs);
+        ProjectorView view = ProjectorView.of(words, paddlesOnly, sale, ledger, nowMs, appClock.now());
         if (!view.page().lines().isEmpty()) {
             boolean hasPhotos = info.lots().stream().anyMatch(lot -> pictures.photo(info, lot) != Photo.NONE);
             table.show(view.page(), lot -> pictures.photo(info, lot), hasPhotos, nowMs);

@@ -1,6 +1,5 @@
 package org.gavel.desktop.screens.sale;
 
-import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.Comparator;
 import java.util.Objects;
@@ -40,7 +39,13 @@ record ProjectorView(
         String next,
         String closes,
         ProjectorPage page) {
-    static ProjectorView of(GuestLanguage words, boolean paddlesOnly, SaleModel sale, Ledger ledger, long nowMs) {
+    static ProjectorView of(
+            GuestLanguage words,
+            boolean paddlesOnly,
+            SaleModel sale,
+            Ledger ledger,
+            long nowMs,
+            ZonedDateTime localNow) {
         SaleInfo info = sale.info();
         LotRow front = sale.currentLot();
         String event = ledger.title().isEmpty() ? info.title() : ledger.title();
@@ -63,7 +68,7 @@ record ProjectorView(
                                     "projector.lotCount", "number", info.lots().size()));
         }
         if (info.saleWay() == SaleWay.SILENT) {
-            return silent(words, event, sale, ProjectorPage.ofOpenLots(words, sale, saleName, nowMs), nowMs);
+            return silent(words, event, sale, ProjectorPage.ofOpenLots(words, sale, saleName, nowMs), nowMs, localNow);
         }
         if (front == null) {
             return message(event, words.text("projector.soon"), "");
@@ -121,7 +126,7 @@ record ProjectorView(
 
     /** Counts down to the first close, and says so if other lots close later. A break holds the lots' clocks up. */
     private static ProjectorView silent(
-            GuestLanguage words, String head, SaleModel sale, ProjectorPage page, long nowMs) {
+            GuestLanguage words, String head, SaleModel sale, ProjectorPage page, long nowMs, ZonedDateTime localNow) {
         SaleInfo info = sale.info();
         Optional<LotInfo> first =
                 info.lots().stream().filter(LotInfo::isOpen).min(Comparator.comparingLong(LotInfo::endsAtMs));
@@ -130,8 +135,7 @@ record ProjectorView(
         }
         ProjectorClock clock = new ProjectorClock(words);
         long leftMs = sale.leftMs(first.get(), nowMs);
-        String closes = clock.closes(
-                info.at(info.timeMs() + info.leftMs(first.get()) - leftMs), ZonedDateTime.now(ZoneId.systemDefault()));
+        String closes = clock.closes(info.at(info.timeMs() + info.leftMs(first.get()) - leftMs), localNow);
         return ProjectorPage.endTogether(info)
                 ? table(head, closes, clock.left(leftMs), page)
                 : new ProjectorView(

@@ -45,7 +45,7 @@ final class ProjectorWindow {
 
     ProjectorWindow(Desk desk, Pictures pictures) {
         this.desk = desk;
-        pane = new ProjectorPane(pictures);
+        pane = new ProjectorPane(pictures, desk.clock());
         source = new LedgerModel(desk::house, desk.ui(), () -> {});
     }
 

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
@@ -34,6 +35,7 @@ final class SaleDraft {
     /** A closing time overrides it. It is constant, so that a repeated request has the same terms. */
     private static final long LENGTH_WITH_CLOSING_MS = 60_000;
 
+    private final AppClock clock;
     private Path file;
     private LotList list;
     private List<AuctionInfo> others = List.of();
@@ -45,6 +47,10 @@ final class SaleDraft {
     private String softClose = "30s";
     private String premium = "";
     private String currency = "";
+
+    SaleDraft(AppClock clock) {
+        this.clock = clock;
+    }
 
     // ---------------------------------------------------------------- lot list
 
@@ -105,7 +111,7 @@ final class SaleDraft {
 
     /** Returns the command that sets the closing time. A length such as 'until 21:00' is one too. */
     Optional<SaleWord> closing() {
-        ZonedDateTime now = ZonedDateTime.now();
+        ZonedDateTime now = clock.now();
         if (hasClosingTime()) {
             try {
                 return Optional.of(SaleWord.closes(ClosingSentences.parse(closes, now)));

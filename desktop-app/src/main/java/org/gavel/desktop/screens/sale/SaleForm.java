@@ -35,7 +35,7 @@ import org.gavel.protocol.client.ItemInfo;
 /** The form for a new sale: the preview of the organiser's lot list, and the terms of the sale. */
 public final class SaleForm extends VBox {
     private final Desk desk;
-    private final SaleDraft draft = new SaleDraft();
+    private final SaleDraft draft;
     private final ImportModel model;
     private final LotListTable lots = new LotListTable();
     private final ImportPreview preview;
@@ -99,6 +99,7 @@ public final class SaleForm extends VBox {
      */
     public SaleForm(Desk desk, Consumer<SaleForm> onOpen, Runnable onCancel) {
         this.desk = desk;
+        draft = new SaleDraft(desk.clock());
         Fxml.loadInto(this, "sale-form.fxml");
         model = new ImportModel(ForkJoinPool.commonPool(), desk.ui(), this::refresh);
         preview = new ImportPreview(model, desk.letters().get(), "Lots", lots);

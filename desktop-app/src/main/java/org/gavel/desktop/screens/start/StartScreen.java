@@ -1,6 +1,5 @@
 package org.gavel.desktop.screens.start;
 
-import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -67,7 +66,7 @@ public final class StartScreen {
     private List<KnownEvent> known = List.of();
     private boolean listing;
     private List<StartRow> shown;
-    private long searchedAtNs = System.nanoTime() - SEARCH_PERIOD_NS;
+    private long searchedAtNs;
 
     @FXML
     private Node networkCard;
@@ -115,6 +114,7 @@ public final class StartScreen {
             Runnable onBack,
             Runnable onHelp) {
         this.desk = desk;
+        searchedAtNs = desk.clock().elapsedNs() - SEARCH_PERIOD_NS;
         this.binds = List.copyOf(binds);
         this.givenPassphrase = givenPassphrase;
         this.onLeave = onLeave;
@@ -176,10 +176,10 @@ public final class StartScreen {
 
     /** Starts the searches that are due. Call it regularly while the screen is visible. */
     public void tick() {
-        if (System.nanoTime() - searchedAtNs < SEARCH_PERIOD_NS) {
+        if (desk.clock().elapsedNs() - searchedAtNs < SEARCH_PERIOD_NS) {
             return;
         }
-        searchedAtNs = System.nanoTime();
+        searchedAtNs = desk.clock().elapsedNs();
         desk.events().filter(any -> !listing).ifPresent(this::listEvents);
         FeedSettings settings = settings();
         for (String bind : binds) {
@@ -201,7 +201,7 @@ public final class StartScreen {
     }
 
     private void show() {
-        List<StartRow> rows = StartRow.of(known, found.all(), LocalDate.now());
+        List<StartRow> rows = StartRow.of(known, found.all(), desk.clock().today());
         boolean hasNetwork = !binds.equals(List.of(FeedSettings.LOOPBACK));
         Visibility.show(hasNetwork, networkCard);
         Visibility.show(

@@ -69,7 +69,7 @@ final class TimelineFiles {
         chooser.setTitle("Open a recording");
         File file = chooser.showOpenDialog(desk.window());
         if (file != null) {
-            desk.feeds().show(() -> ReplayFeed.open(file.toPath()));
+            desk.feeds().show(() -> ReplayFeed.open(file.toPath(), desk.clock()));
         }
     }
 }

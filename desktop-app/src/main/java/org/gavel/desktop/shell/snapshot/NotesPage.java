@@ -12,6 +12,7 @@ import javafx.scene.SnapshotParameters;
 import javafx.scene.image.Image;
 import javafx.scene.layout.VBox;
 import javafx.scene.transform.Transform;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.screens.ring.RingPane;
@@ -70,12 +71,13 @@ public final class NotesPage extends VBox {
         }
     }
 
-    private final RingPane ring = new RingPane(uid -> {});
+    private final RingPane ring;
     private final Content content;
     private final Optional<PrintedDiagram> diagram;
 
     /** Builds the page, with the diagram of the content's election if it has one. */
-    public NotesPage(Content content, Optional<PrintedDiagram> diagram) {
+    public NotesPage(Content content, Optional<PrintedDiagram> diagram, AppClock clock) {
+        ring = new RingPane(uid -> {}, clock);
         this.content = content;
         this.diagram = diagram;
         getStyleClass().addAll("gavel", "notes-page");

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.NodePower;
@@ -161,9 +162,9 @@ class ReplayFeedTest {
         Files.write(file, ("\ufeff" + text).getBytes(StandardCharsets.UTF_16LE));
         assertThat(TraceFile.read(file)).isEqualTo(clean);
         Files.write(file, "{\"gavelTrace\":1,\"cluster\":\"Caf\u00e9\"}".getBytes(StandardCharsets.ISO_8859_1));
-        assertThatThrownBy(() -> ReplayFeed.open(file)).hasMessage("the recording " + file + " cannot be read (it is not UTF-8 text; save it as UTF-8)");
+        assertThatThrownBy(() -> ReplayFeed.open(file, AppClock.SYSTEM)).hasMessage("the recording " + file + " cannot be read (it is not UTF-8 text; save it as UTF-8)");
         Files.writeString(file, "PK\u0003\u0004");
-        assertThatThrownBy(() -> ReplayFeed.open(file)).hasMessage("the recording " + file + " cannot be read (it is a workbook, a document or an archive, not text)");
+        assertThatThrownBy(() -> ReplayFeed.open(file, AppClock.SYSTEM)).hasMessage("the recording " + file + " cannot be read (it is a workbook, a document or an archive, not text)");
     }
 
     @ParameterizedTest
@@ -173,10 +174,10 @@ class ReplayFeedTest {
     void shouldSayWhichLineOfABadFileIsWrong(String text) throws IOException {
         Path file = folder.resolve("bad.jsonl");
         Files.writeString(file, text);
-        assertThatThrownBy(() -> ReplayFeed.open(file)).isInstanceOf(UncheckedIOException.class).hasMessageContaining("line ").hasMessageContaining("to create a recording")
+        assertThatThrownBy(() -> ReplayFeed.open(file, AppClock.SYSTEM)).isInstanceOf(UncheckedIOException.class).hasMessageContaining("line ").hasMessageContaining("to create a recording")
             .message().doesNotContain("Exception").doesNotContain("java").doesNotContain("Gson");
         Path missing = file.resolveSibling("missing.jsonl");
-        assertThatThrownBy(() -> ReplayFeed.open(missing)).isInstanceOf(UncheckedIOException.class)
+        assertThatThrownBy(() -> ReplayFeed.open(missing, AppClock.SYSTEM)).isInstanceOf(UncheckedIOException.class)
             .hasMessage("the recording " + missing + " cannot be read (no such file or folder)");
     }
 
@@ -200,7 +201,7 @@ class ReplayFeedTest {
             tick(feed, model, recorder);
         }
         assertThat(recorder.size()).isEqualTo(Recorder.MOMENTS_MAX);
-        assertThat(living(recorder.replay("test", List.of()).orElseThrow().take())).as("who spoke long ago is still known").isEqualTo(1);
+        assertThat(living(recorder.replay("test", List.of(), AppClock.SYSTEM).orElseThrow().take())).as("who spoke long ago is still known").isEqualTo(1);
     }
 
     @Test
@@ -237,7 +238,7 @@ class ReplayFeedTest {
         feed.pass(1_000);
         feed.lose(Statuses.member(2, 3), FeedBuffer.POWER_CUT);
         tick(feed, model, recorder);
-        ReplayFeed replay = recorder.replay("test", List.of()).orElseThrow();
+        ReplayFeed replay = recorder.replay("test", List.of(), AppClock.SYSTEM).orElseThrow();
         replay.seek(replay.endMs());
         assertThat(new ClusterModel().absorb(replay.take()).power().of(Statuses.uid(2)))
                 .isEqualTo(NodePower.OFF);

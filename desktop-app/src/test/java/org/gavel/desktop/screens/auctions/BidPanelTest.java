@@ -2,16 +2,13 @@ package org.gavel.desktop.screens.auctions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Instant;
-import java.time.InstantSource;
-import java.time.ZoneOffset;
-import java.util.concurrent.atomic.AtomicReference;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.Countdown;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.sale.SaleModel;
+import org.gavel.desktop.testing.ManualClock;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
@@ -72,20 +69,19 @@ class BidPanelTest extends AuctionsWindow {
     @Test
     void shouldKeepTheEndTimeOfANewAuctionUpToDate() {
         open(false);
-        AtomicReference<Instant> now = new AtomicReference<>(Instant.parse("2026-01-05T08:22:00Z"));
-        InstantSource time = now::get;
+        ManualClock clock = new ManualClock();
         StartForm form = TestWindow.call(() -> new StartForm(
-                time.withZone(ZoneOffset.UTC),
+                clock,
                 new ItemSearchModel(() -> house, Runnable::run, () -> 0),
                 new ItemPicker.Actions(() -> {}, item -> {}, item -> {}),
                 request -> {},
                 () -> {}));
 
-        now.set(Instant.parse("2026-01-05T08:25:00Z"));
+        clock.advance(3 * 60_000);
         TestWindow.run(() -> form.tick(Market.NONE, false));
 
         assertThat(TestWindow.call(() -> form.root().lookupAll(".understood")))
                 .extracting(label -> ((Label) label).getText())
-                .contains("5:00, ends at 08:30");
+                .contains("5:00, ends at 20:38");
     }
 }

@@ -2,10 +2,8 @@ package org.gavel.desktop.screens.auctions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.List;
+import org.gavel.desktop.testing.ManualClock;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
@@ -14,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StartModelTest {
-    private final StartModel form = new StartModel(Clock.fixed(Instant.parse("2026-12-21T20:30:00Z"), ZoneOffset.UTC));
+    private final StartModel form = new StartModel(new ManualClock());
 
     StartModelTest() {
         form.item(new ItemInfo("lamp", "Banker's lamp", null, 4_000, 500, null));

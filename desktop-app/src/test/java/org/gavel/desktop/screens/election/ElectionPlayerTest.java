@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
@@ -339,7 +340,8 @@ class ElectionPlayerTest {
             feed.say(Statuses.member(0, 1));
             recorder.record(new Tick(model.absorb(feed.take()), List.of(), List.of(), false));
         }
-        ReplayControls recording = recorder.replay("test", List.of()).orElseThrow();
+        ReplayControls recording =
+                recorder.replay("test", List.of(), AppClock.SYSTEM).orElseThrow();
         RecordingHold hold = new RecordingHold();
         hold.update(recording, player);
         assertThat(recording.playing()).as("while it waits for the steps").isTrue();

@@ -8,6 +8,7 @@ import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.layout.StackPane;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.preferences.Preferences;
@@ -77,7 +78,7 @@ class RingGlideTest {
     }
 
     private RingPane openRing() {
-        RingPane pane = new RingPane(uid -> {});
+        RingPane pane = new RingPane(uid -> {}, AppClock.SYSTEM);
         StackPane root = new StackPane(pane);
         root.getStyleClass().add("gavel");
         Scene scene = new Scene(root, 900, 600);

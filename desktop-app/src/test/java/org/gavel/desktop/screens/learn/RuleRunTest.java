@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javafx.scene.control.Button;
 import javafx.scene.control.ScrollPane;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.LogCell;
@@ -40,7 +41,7 @@ class RuleRunTest {
     @Test
     void shouldMarkTheLostBidInReplicasAndMessages() {
         RuleFinding found = new RuleSearch(RULE, seed -> {}).repeat(2);
-        ReplayFeed replay = ReplayFeed.of("lost", found.broken().recording());
+        ReplayFeed replay = ReplayFeed.of("lost", found.broken().recording(), AppClock.SYSTEM);
         replay.play(false);
         replay.seek(replay.endMs());
         FeedFrame frame = replay.take();

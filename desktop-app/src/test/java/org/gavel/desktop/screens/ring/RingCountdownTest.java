@@ -6,6 +6,7 @@ import java.util.List;
 import javafx.scene.Scene;
 import javafx.scene.layout.StackPane;
 import javafx.scene.text.Text;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.MoneyFormat;
@@ -32,7 +33,7 @@ class RingCountdownTest {
     }
 
     private static String drawnClock(ClusterView view, TestWindow window) {
-        RingPane ring = new RingPane(uid -> {});
+        RingPane ring = new RingPane(uid -> {}, AppClock.SYSTEM);
         ring.dress(14, true);
         // JavaFX leaves a request that is made during a layout pass pending, and does not tell the ancestors.
         StackPane card = new StackPane(ring) {

@@ -23,6 +23,7 @@ import javafx.scene.shape.Polyline;
 import javafx.scene.shape.Shape;
 import javafx.scene.text.Text;
 import org.gavel.desktop.export.PngFile;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
@@ -271,7 +272,7 @@ class RingPicturesTest {
 
     private WritableImage draw(ClusterView view, int fontPx, int width, int height, Consumer<RingPane> check) {
         return TestWindow.call(() -> {
-            RingPane ring = new RingPane(uid -> {});
+            RingPane ring = new RingPane(uid -> {}, AppClock.SYSTEM);
             ring.setPrefSize(width, height);
             ring.onRestart(uid -> true, uid -> {});
             ring.dress(fontPx, true);

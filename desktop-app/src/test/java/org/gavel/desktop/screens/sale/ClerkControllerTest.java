@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.gavel.desktop.testing.ManualClock;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.node.client.prompts.ClerkQuestion;
 import org.gavel.protocol.auction.RemovalPreview;
@@ -29,6 +30,7 @@ class ClerkControllerTest {
             },
             (id, command) -> preview,
             Runnable::run,
+            new ManualClock(),
             () -> 0,
             () -> {});
 

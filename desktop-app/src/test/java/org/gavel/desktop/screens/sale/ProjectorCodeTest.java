@@ -22,6 +22,7 @@ import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.screens.ledger.EventTotals;
 import org.gavel.desktop.shell.Theme;
+import org.gavel.desktop.testing.ManualClock;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.node.client.web.WebLinks;
@@ -110,7 +111,7 @@ class ProjectorCodeTest {
     private void open(String way, boolean dark, int width, int height) {
         sale.update(List.of(), SampleSale.waiting(way, 3, SampleSale.ME).open(1).info(), 0);
         TestWindow.run(() -> {
-            pane = new ProjectorPane(new Pictures((saleId, lot) -> Photo.NONE));
+            pane = new ProjectorPane(new Pictures((saleId, lot) -> Photo.NONE), new ManualClock());
             String sheet = ProjectorPane.class
                     .getResource("/org/gavel/desktop/screens/auctions/auctions.css")
                     .toExternalForm();

@@ -26,6 +26,7 @@ import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.screens.ledger.EventTotals;
 import org.gavel.desktop.shell.Theme;
 import org.gavel.desktop.testing.FakeLedger;
+import org.gavel.desktop.testing.ManualClock;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Visibility;
@@ -123,7 +124,8 @@ class ProjectorLanguagesTest {
                 words.amounts().display(7_500_00, "€"), words.amounts().display(10_000_00, "€"), 0.75, "", "", "");
         TestWindow.run(() -> {
             Photo photo = size -> CompletableFuture.completedFuture(new WritableImage(300, 200));
-            ProjectorPane pane = new ProjectorPane(new Pictures((saleId, lot) -> photo), locale -> words);
+            ProjectorPane pane =
+                    new ProjectorPane(new Pictures((saleId, lot) -> photo), new ManualClock(), locale -> words);
             pane.setManaged(false);
             Theme.apply(new Scene(new Group(pane), width, 768), TestWindow.preferences(), 14, List.of());
             pane.resize(width, 768);

@@ -19,6 +19,7 @@ import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.screens.ledger.EventTotals;
 import org.gavel.desktop.shell.Theme;
 import org.gavel.desktop.testing.FakeLedger;
+import org.gavel.desktop.testing.ManualClock;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Visibility;
@@ -62,7 +63,7 @@ class ProjectorTitleTest {
         List<String> cut = new ArrayList<>();
         TestWindow.run(() -> {
             Photo photo = size -> CompletableFuture.completedFuture(new WritableImage(300, 200));
-            ProjectorPane pane = new ProjectorPane(new Pictures((saleId, lot) -> photo));
+            ProjectorPane pane = new ProjectorPane(new Pictures((saleId, lot) -> photo), new ManualClock());
             pane.setManaged(false);
             Theme.apply(new Scene(new Group(pane), width, height), TestWindow.preferences(), 14, List.of());
             pane.resize(width, height);

@@ -11,6 +11,7 @@ import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.screens.ledger.EventTotals;
 import org.gavel.desktop.shell.Theme;
+import org.gavel.desktop.testing.ManualClock;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.protocol.ledger.Ledger;
@@ -36,7 +37,7 @@ class ProjectorTotalTest {
                 SampleSale.waiting("silent", 3, SampleSale.ME).open(1).info(),
                 0);
         ProjectorPane pane = TestWindow.call(() -> {
-            ProjectorPane made = new ProjectorPane(new Pictures((saleId, lot) -> Photo.NONE));
+            ProjectorPane made = new ProjectorPane(new Pictures((saleId, lot) -> Photo.NONE), new ManualClock());
             made.setManaged(false);
             Theme.apply(new Scene(new Group(made)), TestWindow.preferences(), 14, List.of());
             return made;

@@ -17,6 +17,7 @@ import javafx.stage.Stage;
 import javafx.stage.StageStyle;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.testing.FakeLedger;
+import org.gavel.desktop.testing.ManualClock;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.node.text.language.GuestLanguage;
@@ -34,7 +35,7 @@ class ProjectorWindowTest {
 
     private ProjectorView see(SampleSale lots) {
         sale.update(List.of(), lots.info(), 0);
-        return ProjectorView.of(ENGLISH, false, sale, Ledger.EMPTY, 0);
+        return ProjectorView.of(ENGLISH, false, sale, Ledger.EMPTY, 0, ManualClock.START);
     }
 
     @Test
@@ -45,7 +46,8 @@ class ProjectorWindowTest {
         assertThat(List.of(
                         open.head(), open.title(), open.price(), open.paddle(), open.name(), open.call(), open.next()))
                 .containsExactly("Lot 1", "Thing 1", "20.00", "Paddle 17", "noa", "", "Next: 2 · Thing 2");
-        assertThat(ProjectorView.of(ENGLISH, true, sale, Ledger.EMPTY, 0).name())
+        assertThat(ProjectorView.of(ENGLISH, true, sale, Ledger.EMPTY, 0, ManualClock.START)
+                        .name())
                 .isEmpty();
         assertThat(see(lots.call(1, 1)).call()).isEqualTo("Going once");
         assertThat(see(lots.call(1, 2)).call()).isEqualTo("Going twice");
@@ -69,7 +71,7 @@ class ProjectorWindowTest {
     }
 
     private ProjectorPage page(int turns) {
-        return ProjectorView.of(ENGLISH, false, sale, Ledger.EMPTY, turns * ProjectorPage.PAGE_MS)
+        return ProjectorView.of(ENGLISH, false, sale, Ledger.EMPTY, turns * ProjectorPage.PAGE_MS, ManualClock.START)
                 .page();
     }
 
@@ -85,17 +87,20 @@ class ProjectorWindowTest {
         books.append(books.ledger().changes().title("Fair"), "");
         Ledger corrected = books.append(books.ledger().changes().correct("evening-1", "1", 4, "Mika", 30_00L), "");
 
-        ProjectorView end = ProjectorView.of(ENGLISH, false, sale, corrected, 0);
+        ProjectorView end = ProjectorView.of(ENGLISH, false, sale, corrected, 0, ManualClock.START);
         assertThat(List.of(end.head(), end.page().caption())).containsExactly("Fair", "An evening · Winners");
         assertThat(end.page().lines())
                 .extracting(ProjectorPage.Line::bidder, ProjectorPage.Line::price)
                 .containsExactly(tuple("Mika (4)", "30.00"));
 
-        assertThat(ProjectorView.of(ENGLISH, true, sale, corrected, 0).page().lines())
+        assertThat(ProjectorView.of(ENGLISH, true, sale, corrected, 0, ManualClock.START)
+                        .page()
+                        .lines())
                 .extracting(ProjectorPage.Line::bidder, ProjectorPage.Line::price)
                 .containsExactly(tuple("Paddle 4", ""));
         Ledger cancelled = books.append(corrected.changes().cancel("evening-1"), "");
-        assertThat(ProjectorView.of(ENGLISH, false, sale, cancelled, 0).toString())
+        assertThat(ProjectorView.of(ENGLISH, false, sale, cancelled, 0, ManualClock.START)
+                        .toString())
                 .doesNotContain("evening", "Thing");
     }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.time.LocalDate;
-import java.time.ZoneId;
 import java.util.List;
+import org.gavel.desktop.testing.ManualClock;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.protocol.auction.LotTexts;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class SaleDraftTest {
-    private final SaleDraft draft = new SaleDraft();
+    private final SaleDraft draft = new SaleDraft(new ManualClock());
 
     @BeforeEach
     void list() {
@@ -74,14 +74,14 @@ class SaleDraftTest {
 
     @Test
     void shouldGiveOnlyASilentSaleItsClosingTime() {
-        LocalDate day = LocalDate.now().plusDays(3);
+        LocalDate day = ManualClock.START.toLocalDate().plusDays(3);
         draft.closes(day + " 9:30pm");
         assertThat(draft.closing()).isEmpty();
         draft.way(SaleWay.SILENT);
         assertThat(draft.firstError()).isEmpty();
         assertThat(draft.closing())
                 .contains(SaleWord.closes(day.atTime(21, 30)
-                        .atZone(ZoneId.systemDefault())
+                        .atZone(ManualClock.START.getZone())
                         .toInstant()
                         .toEpochMilli()));
 

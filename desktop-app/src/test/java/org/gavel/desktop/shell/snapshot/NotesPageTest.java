@@ -20,6 +20,7 @@ import org.gavel.desktop.screens.timeline.PrintedDiagram;
 import org.gavel.desktop.shell.NotesExport;
 import org.gavel.desktop.testing.BusyLab;
 import org.gavel.desktop.testing.FakeFeed;
+import org.gavel.desktop.testing.ManualClock;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.desktop.ui.Ids;
@@ -57,7 +58,8 @@ class NotesPageTest {
         TestWindow.run(() -> {
             NotesPage page = new NotesPage(
                     new NotesPage.Content(NotesPart.PAGE, "hall", view, List.of(), ""),
-                    Optional.of(new PrintedDiagram(election, List.of(), view)));
+                    Optional.of(new PrintedDiagram(election, List.of(), view)),
+                    new ManualClock());
             SoftAssertions.assertSoftly(softly -> {
                 softly.assertThat(words(page)).contains(election.sentence());
                 softly.assertThat(words(page.lookup(".ring-middle"))).contains(auction);
@@ -87,7 +89,9 @@ class NotesPageTest {
         try (TestWindow window = TestWindow.open(new FakeFeed())) {
             List<String> printed = TestWindow.call(() -> {
                 NotesPage page = new NotesPage(
-                        new NotesPage.Content(NotesPart.DIAGRAM, "hall", view, List.of(), ""), Optional.of(diagram));
+                        new NotesPage.Content(NotesPart.DIAGRAM, "hall", view, List.of(), ""),
+                        Optional.of(diagram),
+                        new ManualClock());
                 new Scene(page).getStylesheets().setAll(window.window().scene().getStylesheets());
                 page.applyCss();
                 page.draw(page.layOut(false).get(0));

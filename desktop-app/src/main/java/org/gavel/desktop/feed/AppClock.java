@@ -1,0 +1,35 @@
+package org.gavel.desktop.feed;
+
+import java.time.LocalDate;
+import java.time.ZonedDateTime;
+import java.util.concurrent.TimeUnit;
+
+/** The time of the person at the window. Models and screens read no other, so that a test can give them its own. */
+public interface AppClock {
+    /** This computer's clock. */
+    AppClock SYSTEM = new AppClock() {
+        @Override
+        public ZonedDateTime now() {
+            return ZonedDateTime.now();
+        }
+
+        @Override
+        public long elapsedNs() {
+            return System.nanoTime();
+        }
+    };
+
+    /** Returns the date and the time of day, which may jump. */
+    ZonedDateTime now();
+
+    /** Returns the time since an arbitrary moment. It never goes back, and a simulation's speed does not affect it. */
+    long elapsedNs();
+
+    default long elapsedMs() {
+        return TimeUnit.NANOSECONDS.toMillis(elapsedNs());
+    }
+
+    default LocalDate today() {
+        return now().toLocalDate();
+    }
+}
