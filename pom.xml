@@ -21,9 +21,9 @@
     <!-- Fixed, so that two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- The profiles 'ci', 'full' and 'campaign' change these. -->
-    <gavel.full>false</gavel.full>
-    <gavel.excludedTags>full | release</gavel.excludedTags>
+    <!-- The profiles 'ci', 'release' and 'campaign' change these. -->
+    <gavel.exhaustive>false</gavel.exhaustive>
+    <gavel.excludedTags>ci | release</gavel.excludedTags>
     <!-- Short tests end before the optimising JIT compiler pays off. Without it, the code cache would shrink to 48 MB. -->
     <gavel.testJit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</gavel.testJit>
     <gavel.testPages/>
@@ -32,6 +32,8 @@
     <gavel.forkTimeoutSeconds>3600</gavel.forkTimeoutSeconds>
     <!-- Tests and the programs that they start get this folder in place of the user's home. -->
     <gavel.testHome>${project.build.directory}/home</gavel.testHome>
+    <!-- Every module compiles these with its tests. -->
+    <gavel.fixtures>${project.basedir}/../shared-protocol/src/fixtures/java</gavel.fixtures>
 
     <!-- The two runnable jars carry their libraries' licences here, and the packages copy them. -->
     <licences.folder>${project.build.outputDirectory}/META-INF/licences</licences.folder>
@@ -61,6 +63,7 @@
     <monocle.version>17.0.10</monocle.version>
     <junit.version>5.14.5</junit.version>
     <assertj.version>3.27.7</assertj.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
     <zxing.version>3.5.4</zxing.version>
     <selenium.version>4.55.0</selenium.version>
@@ -109,6 +112,7 @@
       <dependency><groupId>org.testfx</groupId><artifactId>openjfx-monocle</artifactId><version>${monocle.version}</version></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
+      <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><version>${archunit.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
@@ -126,7 +130,21 @@
       <dependencies>
         <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
         <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
       </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version>
+            <executions>
+              <execution>
+                <goals><goal>add-test-source</goal></goals>
+                <configuration><sources><source>${gavel.fixtures}</source></sources></configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Simulations are quicker with large pages. Only a JVM for Linux knows this option. -->
@@ -137,17 +155,17 @@
       </properties>
     </profile>
     <profile>
-      <!-- Adds the tests that are tagged "full". -->
+      <!-- Adds the tests that are tagged "ci". -->
       <id>ci</id>
       <properties>
         <gavel.excludedTags>release</gavel.excludedTags>
       </properties>
     </profile>
     <profile>
-      <!-- Adds the tests that are tagged "full" or "release", and runs the seeded tests with all their seeds. -->
-      <id>full</id>
+      <!-- Adds the tests that are tagged "ci" or "release", and runs the seeded tests with all their seeds. -->
+      <id>release</id>
       <properties>
-        <gavel.full>true</gavel.full>
+        <gavel.exhaustive>true</gavel.exhaustive>
         <gavel.excludedTags/>
         <gavel.testJit/>
       </properties>
@@ -156,7 +174,7 @@
       <!-- Lifts all time limits, for campaigns and measurements that are started by name. -->
       <id>campaign</id>
       <properties>
-        <gavel.full>true</gavel.full>
+        <gavel.exhaustive>true</gavel.exhaustive>
         <gavel.excludedTags/>
         <gavel.testJit/>
         <gavel.timeouts>disabled</gavel.timeouts>
@@ -204,7 +222,7 @@
             </environmentVariables>
             <systemPropertyVariables>
               <user.home>${gavel.testHome}</user.home>
-              <gavel.full>${gavel.full}</gavel.full>
+              <gavel.exhaustive>${gavel.exhaustive}</gavel.exhaustive>
               <junit.jupiter.execution.timeout.default>10 m</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.mode>${gavel.timeouts}</junit.jupiter.execution.timeout.mode>
             </systemPropertyVariables>
@@ -228,7 +246,7 @@
             </environmentVariables>
             <systemPropertyVariables>
               <user.home>${gavel.testHome}</user.home>
-              <gavel.full>${gavel.full}</gavel.full>
+              <gavel.exhaustive>${gavel.exhaustive}</gavel.exhaustive>
               <junit.jupiter.execution.timeout.default>10 m</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.mode>${gavel.timeouts}</junit.jupiter.execution.timeout.mode>
             </systemPropertyVariables>
@@ -278,6 +296,7 @@
           <!-- .ci/lint says which files. -->
           <configuration>
             <includeTestSourceDirectory>true</includeTestSourceDirectory>
+            <testSourceDirectories><directory>src/test/java</directory><directory>src/fixtures/java</directory></testSourceDirectories>
             <violationSeverity>warning</violationSeverity>
           </configuration>
           <dependencies>

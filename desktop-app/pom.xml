@@ -61,9 +61,9 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- Runs this module's tests alone, including most screens. The tag "long" matters only here. -->
+      <!-- Runs this module's tests alone, up to those that are tagged "ci". -->
       <id>ui</id>
-      <properties><gavel.excludedTags>long | release</gavel.excludedTags></properties>
+      <properties><gavel.excludedTags>release</gavel.excludedTags></properties>
     </profile>
     <profile>
       <!-- Shows the tests' windows on the screen, one test at a time. -->

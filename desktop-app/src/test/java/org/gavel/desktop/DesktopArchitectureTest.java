@@ -31,8 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The window's house rules: who may know the toolkit, and who may call the FX thread. */
-@Tag("full")
-@Tag("long")
+@Tag("ci")
 class DesktopArchitectureTest {
     /** Every package, from the bottom up. A package may import only those before it. The last is the root package. */
     private static final List<String> LAYERS = List.of(

@@ -20,10 +20,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.gavel.desktop.testing.OwnProcess;
 import org.gavel.node.runtime.supervisor.NodeProcesses;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.testfx.util.WaitForAsyncUtils;
 
 /**
  * Measures the time from {@code java -jar gavel-desktop.jar} to a window with content and, for the demo, to the ring of
@@ -88,7 +88,7 @@ class WindowStartMeasurement {
         Path cache = Files.createDirectory(home.resolve("cache"));
         Process first = start(Launch.DEMO, cache);
         try {
-            WaitForAsyncUtils.waitFor(PATIENCE_S, TimeUnit.SECONDS, () -> archives(cache) == ARCHIVES);
+            Eventually.USUALLY.sees("all archives are written", () -> archives(cache), count -> count == ARCHIVES);
         } finally {
             end(first);
         }

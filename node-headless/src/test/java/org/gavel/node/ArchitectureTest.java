@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The tree keeps its own house (docs/internals/architecture.md): imports run one way, and nothing below {@code Host} touches the machine. */
-@Tag("full")
+@Tag("ci")
 class ArchitectureTest {
     private static final String PROTOCOL = "org.gavel.protocol.";
     /** Lower ones know nothing of those behind them. */

@@ -39,8 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("long")
-@Tag("full")
+@Tag("ci")
 class RandomStepsTest {
     private static final int MOVES = 40;
 
@@ -58,7 +57,7 @@ class RandomStepsTest {
             StepReport report) {}
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("gavel.seeds", Boolean.getBoolean("gavel.full") ? 6 : 2));
+        return LongStream.rangeClosed(1, Long.getLong("gavel.seeds", Boolean.getBoolean("gavel.exhaustive") ? 6 : 2));
     }
 
     private void open(long seed) {

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
@@ -24,12 +22,12 @@ import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.faults.FaultPlans;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.InjectedFault;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class SimulatedFeedTest {
     private static final long SEED = 7;
-    private static final long WAIT_NS = TimeUnit.SECONDS.toNanos(60);
 
     private static final Uid ME = new Uid(7);
 
@@ -42,16 +40,7 @@ class SimulatedFeedTest {
     }
 
     private ClusterView await(String what, Predicate<ClusterView> condition) {
-        long deadline = System.nanoTime() + WAIT_NS;
-        ClusterView view = model.absorb(feed.take());
-        while (!condition.test(view)) {
-            if (System.nanoTime() > deadline) {
-                throw new AssertionError("seed " + SEED + ", not seen: " + what + "; last: " + view);
-            }
-            LockSupport.parkNanos(1_000_000);
-            view = model.absorb(feed.take());
-        }
-        return view;
+        return Eventually.USUALLY.sees("seed " + SEED + ": " + what, () -> model.absorb(feed.take()), condition);
     }
 
     private ClusterView settled() {

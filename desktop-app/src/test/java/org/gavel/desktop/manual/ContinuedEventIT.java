@@ -9,16 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** Ends each kind of pause with the Overview's buttons, in real windows on networked computers. */
 @Tag("release")
 class ContinuedEventIT {
-    private static final long PATIENCE_S = 120;
     private static final String TWO_COMPUTERS = "Two computers: if either fails";
     private static final String ONLY_HERE = "Runs on this computer only";
 
@@ -127,9 +126,9 @@ class ContinuedEventIT {
     }
 
     private void awaitStatus(int machine, String text) throws Exception {
-        WaitForAsyncUtils.waitFor(
-                PATIENCE_S, TimeUnit.SECONDS, () -> machines.run(machine, "gavel-node event status Fair")
-                        .output()
-                        .contains(text));
+        Eventually.SLOWLY.sees(
+                "'" + text + "' is printed",
+                () -> machines.run(machine, "gavel-node event status Fair").output(),
+                output -> output.contains(text));
     }
 }

@@ -7,20 +7,18 @@ import com.google.gson.JsonParser;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** Hosts an event from the terminal, with the mistakes and accidents that happen between home and the venue. */
-@Tag("full")
+@Tag("ci")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class EventCommandsIT {
-    private static final long PATIENCE_S = 180;
 
     @TempDir
     Path root;
@@ -45,15 +43,10 @@ class EventCommandsIT {
     }
 
     private void await(int machine, String command, String text) throws Exception {
-        Terminal[] last = new Terminal[1];
-        try {
-            WaitForAsyncUtils.waitFor(PATIENCE_S, TimeUnit.SECONDS, () -> {
-                last[0] = machines.run(machine, command);
-                return last[0].output().contains(text);
-            });
-        } catch (TimeoutException e) {
-            throw new AssertionError("'" + text + "' never appeared: " + last[0], e);
-        }
+        Eventually.SLOWLY.sees(
+                "'" + text + "' is printed",
+                () -> machines.run(machine, command).output(),
+                output -> output.contains(text));
     }
 
     @Tag("release")

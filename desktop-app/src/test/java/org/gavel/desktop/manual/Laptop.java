@@ -9,16 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import org.gavel.desktop.testing.OwnProcess;
-import org.testfx.util.WaitForAsyncUtils;
+import org.gavel.testing.Eventually;
 
 /** One of the {@link Machines} with a screen of its own, on which a volunteer uses the app with mouse and keyboard. */
 final class Laptop {
-    /** Twelve nodes and three windows share the test machine's cores. */
-    private static final long PATIENCE_S = 240;
 
     /** A button further down is out of sight, so the mouse wheel is turned. */
     private static final int LOWEST_PX = 755;
@@ -167,11 +163,7 @@ final class Laptop {
     }
 
     private void await(String what, Callable<Boolean> condition) {
-        try {
-            WaitForAsyncUtils.waitFor(PATIENCE_S, TimeUnit.SECONDS, condition);
-        } catch (TimeoutException e) {
-            throw new AssertionError("laptop " + number + " never showed " + what + ": " + describe(), e);
-        }
+        Eventually.SLOWLY.holds(() -> "laptop " + number + " shows " + what + ": " + describe(), condition);
     }
 
     private String describe() {

@@ -56,7 +56,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>Each run leaves the commands and their real output in target/manual, from where a writer can copy them.
  */
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
-@Tag("full")
+@Tag("ci")
 class ManualIT {
     static final String README = "README.md";
     static final List<String> GUIDES = List.of(

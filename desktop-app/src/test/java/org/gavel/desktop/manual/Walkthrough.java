@@ -6,16 +6,15 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.gavel.testing.Eventually;
 
 /** Follows the steps of a page as a reader would, and fails at the first one that does not work as the page says. */
 final class Walkthrough {
-    private static final Duration TIMEOUT = Duration.ofMinutes(3);
-    private static final long POLL_MS = 50;
     /** The exit code of a node that obeys the 'kill' command. */
     private static final int KILLED = 137;
 
@@ -93,14 +92,14 @@ final class Walkthrough {
     }
 
     private void run(Step step, Machines machines, int machine) throws IOException, InterruptedException {
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        String problem = attempt(step, machines, machine);
-        while (!problem.isEmpty() && step.eventually && System.nanoTime() - deadlineNs < 0) {
-            Thread.sleep(POLL_MS);
-            problem = attempt(step, machines, machine);
-        }
-        if (!problem.isEmpty()) {
-            throw new AssertionError(step.place + ": " + problem + "\nStarted earlier:\n" + text(running));
+        String[] problem = {""};
+        Supplier<String> report = () -> step.place + ": " + problem[0] + "\nStarted earlier:\n" + text(running);
+        Eventually.SLOWLY.holds(report, () -> {
+            problem[0] = attempt(step, machines, machine);
+            return problem[0].isEmpty() || !step.eventually;
+        });
+        if (!problem[0].isEmpty()) {
+            throw new AssertionError(report.get());
         }
     }
 
@@ -141,13 +140,7 @@ final class Walkthrough {
     }
 
     private static void await(BooleanSupplier condition, Step step, Terminal terminal) throws InterruptedException {
-        long deadlineNs = System.nanoTime() + TIMEOUT.toNanos();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadlineNs > 0) {
-                throw new AssertionError(step.place + ": waited " + TIMEOUT.toSeconds() + " s for\n" + terminal);
-            }
-            Thread.sleep(POLL_MS);
-        }
+        Eventually.SLOWLY.holds(() -> step.place + " waits for\n" + terminal, condition::getAsBoolean);
     }
 
     private void record(Step step, Terminal terminal) {

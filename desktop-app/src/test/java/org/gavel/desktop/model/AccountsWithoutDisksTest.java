@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that keep their logs in memory cannot be brought back. */
-@Tag("full")
+@Tag("ci")
 class AccountsWithoutDisksTest {
     private final WatchedWorld watched = new WatchedWorld(1, "pc", WorldSettings.DEFAULTS);
     private final World world = watched.world().startNodes(7);

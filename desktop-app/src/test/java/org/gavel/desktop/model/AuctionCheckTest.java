@@ -10,7 +10,7 @@ import org.gavel.protocol.wire.InjectedFault;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("full")
+@Tag("ci")
 class AuctionCheckTest {
     @Test
     void shouldPassAfterAPartitionAndAFailover() {

@@ -23,8 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks every tick of simulated elections, restarts and power cuts, and their replays, for the order of the seats. */
-@Tag("full")
-@Tag("long")
+@Tag("ci")
 class SeatsTest {
     private static final int JUMPS = 12;
 

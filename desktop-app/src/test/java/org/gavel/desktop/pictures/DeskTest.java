@@ -37,8 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.testfx.api.FxRobot;
 
 /** Works at the desk after a silent sale, in the window and on a simulated cluster. */
-@Tag("full")
-@Tag("long")
+@Tag("ci")
 class DeskTest {
     private final FxRobot robot = new FxRobot();
     private final Studio studio = new Studio(1_000, 700);

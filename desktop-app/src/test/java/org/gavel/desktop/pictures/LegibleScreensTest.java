@@ -28,15 +28,14 @@ import org.junit.jupiter.api.Test;
  * saves a screenshot of each, and {@code -Dgavel.faults=KILL,ONE_WAY} limits the labs to these faults. Outside a review
  * and the profile {@code full}, it checks only the smaller window and a sample of the faults.
  */
-@Tag("full")
-@Tag("long")
+@Tag("ci")
 class LegibleScreensTest {
     private static final int WIDTH = 1_366;
     private static final int HEIGHT = 768;
     private static final int LAYOUT_PASSES = 3;
     private static final int STEPS_INTO_ELECTION = 16;
     private static final boolean IS_SAMPLE =
-            !Boolean.getBoolean("gavel.full") && System.getProperty("gavel.review") == null;
+            !Boolean.getBoolean("gavel.exhaustive") && System.getProperty("gavel.review") == null;
     private static final String SAMPLE_FAULTS = "KILL,KILL_VOTERS,PARTITION,MAJORITY_LOST";
 
     private final List<Dimension2D> sizes = Arrays.asList(new Dimension2D(WIDTH, HEIGHT), new Dimension2D(1_920, 1_080))

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the labels on a ring of four, where they stand above and below the nodes. */
-@Tag("full")
+@Tag("ci")
 class RingOfFourTest {
     @Test
     void shouldKeepTheLabelsClearOfTheArrows() {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Prepares a sale from a list, in the window and on a simulated cluster. */
-@Tag("full")
+@Tag("ci")
 class SaleFormTest {
     @Test
     void shouldShowEveryAmountOfThePreviewWhole(@TempDir Path folder) throws IOException {

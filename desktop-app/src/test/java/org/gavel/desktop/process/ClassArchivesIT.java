@@ -8,14 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** Starts the demo several times with one cache folder. Linux tells which files a process has mapped. */
 @Tag("release")
@@ -23,9 +22,6 @@ import org.testfx.util.WaitForAsyncUtils;
 class ClassArchivesIT {
     /** The window and seven nodes. */
     private static final int PROCESSES = 8;
-
-    /** Both archives take some 15 s of one processor, which other tests may share. */
-    private static final long ARCHIVING_S = 300;
 
     private static final String ADDRESS = "Bidding page: ";
 
@@ -36,9 +32,8 @@ class ClassArchivesIT {
     void shouldStartFromTheArchivesOfTheFirstRunUnlessOneIsTruncated() throws Exception {
         try (WindowProcess first = WindowProcess.start(home, true, "--demo")) {
             first.awaitOutput(ADDRESS);
-            WaitForAsyncUtils.waitFor(
-                    ARCHIVING_S,
-                    TimeUnit.SECONDS,
+            Eventually.SLOWLY.holds(
+                    "both archives are written",
                     () -> finished("node.jsa").isPresent()
                             && finished("window.jsa").isPresent());
             first.awaitChildren(PROCESSES);

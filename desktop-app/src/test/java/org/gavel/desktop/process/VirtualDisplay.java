@@ -13,9 +13,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import org.testfx.util.WaitForAsyncUtils;
+import org.gavel.testing.Eventually;
 
 /** An X server (Xvfb) with a window manager (Openbox) and a keyboard (xdotool). */
 final class VirtualDisplay implements AutoCloseable {
@@ -97,14 +96,10 @@ final class VirtualDisplay implements AutoCloseable {
                 .redirectError(errors.toFile())
                 .start();
         servers.push(server);
-        try {
-            WaitForAsyncUtils.waitFor(
-                    WindowProcess.PATIENCE_S,
-                    TimeUnit.SECONDS,
-                    () -> Files.readString(output).contains("\n") || !server.isAlive());
-        } catch (TimeoutException e) {
-            throw new AssertionError(command[0] + " did not become ready: " + Files.readString(errors), e);
-        }
+        Eventually.USUALLY.sees(
+                command[0] + " is ready",
+                () -> List.of(Files.readString(output), Files.readString(errors)),
+                said -> said.get(0).contains("\n") || !server.isAlive());
         assertThat(server.isAlive())
                 .as("%s runs; it said: %s", command[0], Files.readString(errors))
                 .isTrue();

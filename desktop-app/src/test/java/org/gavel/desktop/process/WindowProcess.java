@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 import org.gavel.desktop.testing.OwnProcess;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.protocol.web.Computer;
-import org.testfx.util.WaitForAsyncUtils;
+import org.gavel.testing.Eventually;
 
 /** One run of gavel-desktop.jar. Its output is read on a thread; what is left of it ends with {@link #close}. */
 final class WindowProcess implements AutoCloseable {
@@ -138,11 +138,7 @@ final class WindowProcess implements AutoCloseable {
     }
 
     void await(String what, BooleanSupplier condition) {
-        try {
-            WaitForAsyncUtils.waitFor(PATIENCE_S, TimeUnit.SECONDS, condition::getAsBoolean);
-        } catch (TimeoutException e) {
-            throw new AssertionError("not within " + PATIENCE_S + " s: " + what + "; it said: " + output(), e);
-        }
+        Eventually.USUALLY.holds(() -> what + "; it said: " + output(), condition::getAsBoolean);
     }
 
     /** Waits for so many living processes under it, and keeps their handles: whose parent is gone can be found no other way. */

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How the program begins and ends, and that it leaves no process behind. */
-@Tag("full")
+@Tag("ci")
 class WindowProcessIT {
     private static final int DEMO_NODES = 7;
     /** Those and the window itself, which is the second of two processes: the first has bounded its memory. */

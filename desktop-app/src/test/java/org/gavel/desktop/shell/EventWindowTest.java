@@ -59,8 +59,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 
 /** Hosts, joins and runs an event in a window whose events and cluster are faked. */
-@Tag("full")
-@Tag("long")
+@Tag("ci")
 class EventWindowTest {
     private final FakeEvent event = new FakeEvent();
     private final FxRobot robot = new FxRobot();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
-@Tag("full")
+@Tag("ci")
 class MainWindowTest {
     private final FxRobot robot = new FxRobot();
     private final FakeFeed feed = FakeFeed.ringOf(6);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
 /** Tests going from an election's summary to its replay and back. */
-@Tag("full")
+@Tag("ci")
 class RewindControllerTest {
     private final FxRobot robot = new FxRobot();
 

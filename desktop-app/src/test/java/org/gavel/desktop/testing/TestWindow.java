@@ -2,7 +2,6 @@ package org.gavel.desktop.testing;
 
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import javafx.application.Platform;
 import javafx.stage.Stage;
@@ -14,12 +13,12 @@ import org.gavel.desktop.model.preferences.PreferencesStore;
 import org.gavel.desktop.shell.FeedSource;
 import org.gavel.desktop.shell.MainWindow;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.testing.Eventually;
 import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
 
 /** A window on a feed of the test's choice, with reduced motion. Opened and closed by the test. */
 public final class TestWindow implements AutoCloseable {
-    private static final long WAIT_S = 60;
     private static final FeedSettings SETTINGS = new FeedSettings("test", 45_454, "loopback", List.of(), new Uid(7), "mika", null);
 
     private final MainWindow window;
@@ -111,17 +110,13 @@ public final class TestWindow implements AutoCloseable {
 
     /** Waits until it holds, asked on the FX thread. What it asks for may not be in the window yet. */
     public static void await(String what, Callable<Boolean> condition) {
-        try {
-            WaitForAsyncUtils.waitFor(WAIT_S, TimeUnit.SECONDS, () -> call(() -> {
-                try {
-                    return condition.call();
-                } catch (AssertionError missing) {
-                    return false;
-                }
-            }));
-        } catch (TimeoutException e) {
-            throw new AssertionError("not within " + WAIT_S + " s: " + what, e);
-        }
+        Eventually.USUALLY.holds(() -> what + "; the windows show: " + call(ShownTexts::ofAllWindows), () -> call(() -> {
+            try {
+                return condition.call();
+            } catch (AssertionError missing) {
+                return false;
+            }
+        }));
     }
 
     /** The node with this id, wherever in the window. */

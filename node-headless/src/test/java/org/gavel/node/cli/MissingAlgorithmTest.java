@@ -41,7 +41,7 @@ class MissingAlgorithmTest {
         assertBlamesTheRuntime("operator");
     }
 
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldNotCallAnOperatorsKeyDamaged() throws Exception {
         String text = "amber kite lemon otter wire\noperator anna "

@@ -55,7 +55,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Takes backups of simulated events, and continues each on another computer. */
-@Tag("full")
+@Tag("ci")
 class EventBackupTest {
     private static final String PROTECTED = "Protected: any one computer may fail";
     private static final long HOUR_MS = 3_600_000;

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Takes a hosted event through its life on simulated computers, and checks that each sentence about it is true. */
-@Tag("full")
+@Tag("ci")
 class HostedEventTest {
     private static final String PROTECTED = "Protected: any one computer may fail";
     private static final String WITHOUT_DESK_2 = "Desk 2 is off or unreachable: bidding is paused";

@@ -11,12 +11,13 @@ import org.gavel.node.catalogue.pictures.TestPictures;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.node.web.WebCluster;
 import org.gavel.node.web.pictures.PictureStore;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends a photo from a real disk to a real page server. */
-@Tag("full")
+@Tag("ci")
 class LocalDevicesTest {
     @Test
     void shouldUploadAnIntactPhotoWhichTheServerThenLists(@TempDir Path folder) throws Exception {
@@ -37,7 +38,7 @@ class LocalDevicesTest {
 
             WebCluster.await(devices.upload(lamp.id(), url));
 
-            WebCluster.until("the server lists the photo", () -> WebCluster.await(
+            Eventually.USUALLY.holds("the server lists the photo", () -> WebCluster.await(
                             cluster.clerk().currentWebDirectory().thenCompose(WebAddresses::storedPictures))
                     .equals(Map.of(url, Set.of(lamp.id()))));
         }

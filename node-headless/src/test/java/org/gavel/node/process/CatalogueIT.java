@@ -19,6 +19,7 @@ import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -140,7 +141,8 @@ class CatalogueIT {
             GavelClient seller = cluster.client("seller");
             GavelClient bidder = cluster.client("mika");
             // A list has no items while the manager is still connecting to the database.
-            Polling.until("the first page is listed", () -> await(seller.list()).hasMore());
+            Eventually.USUALLY.holds(
+                    "the first page is listed", () -> await(seller.list()).hasMore());
 
             database.execute("INSERT INTO gavel_items (id, title, start_price_cents) "
                     + "VALUES ('zither', 'Alpine zither', 4000), ('bad-price', 'Bad price', -1)");
@@ -152,10 +154,10 @@ class CatalogueIT {
             awaitWaitingResult(seller);
             shop.killManager();
             awaitWaitingResult(seller);
-            Polling.until(
+            Eventually.USUALLY.holds(
                     "a new manager reports the outage", () -> catalogue(seller).downSinceMs() > 0);
             assertThat(cluster.run(folder, "status").out()).contains("(unavailable since ", "1 result is waiting");
-            Polling.until("the metrics report the outage", () -> shop.metrics()
+            Eventually.USUALLY.holds("the metrics report the outage", () -> shop.metrics()
                     .lines()
                     .toList()
                     .containsAll(List.of("gavel_catalogue_up 0.0", "gavel_catalogue_results_waiting 1.0")));
@@ -176,12 +178,13 @@ class CatalogueIT {
     }
 
     private static void awaitOutage(GavelClient client) throws Exception {
-        Polling.until("status reports the outage", () -> !catalogue(client).isAvailable());
+        Eventually.USUALLY.holds(
+                "status reports the outage", () -> !catalogue(client).isAvailable());
     }
 
     private static void awaitWaitingResult(GavelClient client) throws Exception {
         awaitOutage(client);
-        Polling.until("a result waits", () -> catalogue(client).waitingResults() == 1);
+        Eventually.USUALLY.holds("a result waits", () -> catalogue(client).waitingResults() == 1);
     }
 
     private static CatalogueStatus catalogue(GavelClient client) throws Exception {
@@ -191,10 +194,13 @@ class CatalogueIT {
     /** Waits until no auction runs, every result is written and every other claim is released. */
     private void awaitNothingPending(ProcessCluster cluster) throws Exception {
         GavelClient client = cluster.client("auditor");
-        Polling.until("all auctions end", () -> await(client.list()).auctions().isEmpty());
-        Polling.until("the database is back", () -> catalogue(client).isAvailable());
-        Polling.until("all results are written", () -> catalogue(client).waitingResults() == 0);
-        Polling.until("no claim is left", () -> database.rows(OPEN_CLAIMS).isEmpty());
+        Eventually.USUALLY.holds(
+                "all auctions end", () -> await(client.list()).auctions().isEmpty());
+        Eventually.USUALLY.holds("the database is back", () -> catalogue(client).isAvailable());
+        Eventually.USUALLY.holds(
+                "all results are written", () -> catalogue(client).waitingResults() == 0);
+        Eventually.USUALLY.holds(
+                "no claim is left", () -> database.rows(OPEN_CLAIMS).isEmpty());
     }
 
     /** The folder holds the nodes' standard error and data, and the output of every command. */

@@ -207,7 +207,7 @@ class ClassOnWifiMeasurement {
         unplugged.clear();
         killed.clear();
         Map<Integer, String> roles = new HashMap<>();
-        LanRing.await("all nodes are members", () -> {
+        LanRing.RARELY.holds("all nodes are members", () -> {
             ring.awaitCalm();
             roles.clear();
             Matcher member = MEMBER.matcher(

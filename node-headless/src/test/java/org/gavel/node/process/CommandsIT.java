@@ -44,7 +44,7 @@ class CommandsIT {
     }
 
     /** The cluster has nodes for one auction at a time, so the one that does not end comes last. */
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldSellToTheHighestBidderAndRefuseWhatComesLater() throws Exception {
         closeByTheClock();
@@ -103,7 +103,7 @@ class CommandsIT {
         assertThat(explained.err()).as("all nodes told").isEmpty();
     }
 
-    @Tag("full")
+    @Tag("ci")
     @Test
     @EnabledOnOs(OS.LINUX)
     void shouldNotCallAFullDiskASuccess() throws Exception {
@@ -116,7 +116,7 @@ class CommandsIT {
         }
     }
 
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldShowTheHouseToWhoeverHasNoHome() throws Exception {
         Path file = Files.writeString(home.resolve("no-folder"), "");
@@ -129,7 +129,7 @@ class CommandsIT {
         assertThat(ProcessCluster.exitCode(bid)).isEqualTo(2);
     }
 
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldSayThatItsItemsAreNotForSaleInTheRingThatItJoins() throws Exception {
         Path file = Files.writeString(home.resolve("cakes.json"), "[{\"id\":\"cake\",\"title\":\"Cake\",\"startPriceCents\":500,\"incrementCents\":100}]");
@@ -140,7 +140,7 @@ class CommandsIT {
         assertThat(node.awaitEnd(ProcessCluster.PATIENCE_MS)).isTrue();
     }
 
-    @Tag("full")
+    @Tag("ci")
     @ParameterizedTest(name = "{0} ends with {1} and says {2}")
     @CsvSource(delimiter = '|', textBlock = """
         start nosuchitem      | 4 | nosuchitem
@@ -159,7 +159,7 @@ class CommandsIT {
         assertThat(ended.err().strip().lines()).as("one sentence, no stack trace").hasSize(1);
     }
 
-    @Tag("full")
+    @Tag("ci")
     @ParameterizedTest(name = "items {0}")
     @CsvSource(delimiter = '|', textBlock = """
         no JSON        | {this is no JSON

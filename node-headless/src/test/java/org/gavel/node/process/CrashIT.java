@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Seven real processes; kill -9 of each role while bids flow (protocol.md section 13, items 3 to 6). */
-@Tag("full")
+@Tag("ci")
 class CrashIT {
     private static final int NODES = 7;
     private static final int BIDS = 20;

@@ -22,6 +22,7 @@ import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.SaleRequest;
+import org.gavel.testing.Eventually;
 
 /** Is the 300 guests of a silent sale of 800 lots. */
 final class Crowd implements AutoCloseable {
@@ -119,7 +120,7 @@ final class Crowd implements AutoCloseable {
     }
 
     void until(String what, Callable<Boolean> condition) throws Exception {
-        Polling.until(what, () -> {
+        Eventually.USUALLY.holds(what, () -> {
             failure.getNow(null);
             return condition.call();
         });

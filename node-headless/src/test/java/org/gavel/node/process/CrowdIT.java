@@ -36,6 +36,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.web.WebAddress;
 import org.gavel.protocol.web.WebDirectory;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -125,7 +126,7 @@ class CrowdIT {
         startNodes(OTHER_NODES);
         saleId = Crowd.startSale(clerk);
         startNodes(WEB_NODES, "--web", "0");
-        Polling.until(
+        Eventually.USUALLY.holds(
                 "all web nodes are listed",
                 () -> await(clerk.currentWebDirectory()).urls().size() == WEB_NODES);
         crowd.arrive(saleId, await(clerk.currentWebDirectory()).urls());

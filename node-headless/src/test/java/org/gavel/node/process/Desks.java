@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.node.process.ProcessCluster.Ended;
+import org.gavel.testing.Eventually;
 
 /**
  * The computers of the event "Fair", on a network of their own, as an organiser uses them from the terminal. Every
@@ -138,14 +139,11 @@ final class Desks implements AutoCloseable {
     }
 
     /** Repeats a command until it prints all of these texts, and returns that output. */
-    String await(int desk, String line, String... texts) throws IOException, InterruptedException {
-        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS);
-        String shown = text(run(desk, line));
-        while (!Stream.of(texts).allMatch(shown::contains) && System.nanoTime() - deadlineNs < 0) {
-            shown = text(run(desk, line));
-        }
-        assertThat(shown).as("'%s' on Desk %d", line, desk).contains(texts);
-        return shown;
+    String await(int desk, String line, String... texts) {
+        return Eventually.SLOWLY.sees(
+                "'" + line + "' on Desk " + desk + " prints " + List.of(texts),
+                () -> text(run(desk, line)),
+                shown -> Stream.of(texts).allMatch(shown::contains));
     }
 
     void stop(int... desks) throws IOException, InterruptedException {

@@ -11,12 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Captures a real failover, and reads it with tshark and the dissector. */
-@Tag("full")
+@Tag("ci")
 class DissectorIT {
     private static final Path DISSECTOR = Path.of("../docs/examples/gavel.lua").toAbsolutePath();
     private static final Pattern FILTER = Pattern.compile("`(gavel\\.type [^`]+)`");
@@ -33,7 +34,7 @@ class DissectorIT {
             VirtualLan lan = desks.lan();
             Process recorder = lan.start(1, List.of("dumpcap", "-q", "-i", "any", "-f", "udp", "-w", capture))
                     .process();
-            lan.await("the capture begins", () -> Files.exists(Path.of(capture)));
+            Eventually.USUALLY.holds("the capture begins", () -> Files.exists(Path.of(capture)));
             List<Process> nodes = new ArrayList<>();
             for (int node = 1; node <= 3; node++) {
                 nodes.add(lan.start(1, List.of(), "node --bind lan --no-data --uid 0x" + node + "00000000000000" + node)

@@ -35,6 +35,7 @@ import org.gavel.node.web.Phone;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -111,10 +112,10 @@ class EveningAtTheDeskIT {
         String falseStart = clara.run("sell old.csv --way silent --each 1h --name old --currency USD")
                 .text("saleId");
         clara.clerk(falseStart, "#1 14 10");
-        Polling.until("phones show the sale", () -> listedSales().contains(falseStart));
+        Eventually.USUALLY.holds("phones show the sale", () -> listedSales().contains(falseStart));
         clara.expect(ExitCode.REFUSED, "event set --currency EUR");
         clara.run("cancel " + falseStart);
-        Polling.until("no phone shows the sale", () -> !listedSales().contains(falseStart));
+        Eventually.USUALLY.holds("no phone shows the sale", () -> !listedSales().contains(falseStart));
 
         write(
                 "lots.csv",
@@ -155,7 +156,7 @@ class EveningAtTheDeskIT {
 
     private void checkIn() throws Exception {
         for (String url : urls) {
-            Polling.until(
+            Eventually.USUALLY.holds(
                     "the page asks for contact details",
                     () -> new Phone(url).get(API + "/event").text().contains("either"));
         }
@@ -207,7 +208,7 @@ class EveningAtTheDeskIT {
         List<Phone.Answer> answers = new ArrayList<>();
         List<String> order = new ArrayList<>(urls);
         Collections.rotate(order, System.identityHashCode(phone));
-        Polling.until("a web node answers", () -> {
+        Eventually.USUALLY.holds("a web node answers", () -> {
             Collections.rotate(order, 1);
             try {
                 answers.add(0, request.send(phone.at(order.get(0))));
@@ -298,7 +299,7 @@ class EveningAtTheDeskIT {
             node.awaitReady(PATIENCE_MS);
         }
         cluster.awaitSettled(NODES);
-        Polling.until("every web node answers", () -> {
+        Eventually.USUALLY.holds("every web node answers", () -> {
             Terminal.Output found = clara.attempt("web-address");
             urls = found.exitCode() != 0
                     ? List.of()
@@ -332,7 +333,7 @@ class EveningAtTheDeskIT {
     private void checkOut() throws Exception {
         // The web nodes have other addresses since the power cut, where Anna's phone has no token.
         Phone anna = signIn(new Phone(urls.get(0)), 11);
-        Polling.until(
+        Eventually.USUALLY.holds(
                 "the phone shows the merged bill",
                 () -> anna.get(API + "/me").text().contains("28000"));
         assertThat(anna.get(API + "/me").text())
@@ -394,7 +395,7 @@ class EveningAtTheDeskIT {
         clara.run("web-address --save poster.html");
         assertThat(home.resolve("poster.html")).content().contains("Spring Gala", "Hall", "Camera");
 
-        Polling.until(
+        Eventually.USUALLY.holds(
                 "the names are erased", () -> clara.attempt("erase-names --yes").exitCode() == 0);
         assertThat(clara.run("checkout").out().toString()).doesNotContain(CEMS_NUMBER, "example.org", CEM);
         assertThat(clara.run("results --totals").text("raisedCents"))

@@ -23,6 +23,7 @@ import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.testing.Eventually;
 
 /** Stocks an event, notes what it has acknowledged, and compares every bill with those notes. */
 final class EventBooks {
@@ -135,7 +136,7 @@ final class EventBooks {
         Map<String, Long> bids = new HashMap<>();
         for (String saleId : sales) {
             say(saleId, SaleWord.closeLots(""));
-            Polling.until(
+            Eventually.USUALLY.holds(
                     "the sale ends", () -> desk.sale(saleId).join().state().equals("finished"));
             desk.sale(saleId).join().lots().forEach(lot -> bids.put(lot.lot(), lot.bids()));
         }

@@ -24,13 +24,13 @@ import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.testing.Eventually;
 
 /** Runs the steps of {@link EventMeasurement} inside a network namespace, and prints the figures. */
 final class EventTrial {
     private static final int PHONES = 100;
 
     private static final long PATIENCE_MS = 300_000;
-    private static final long POLL_MS = 500;
     /** Each state is watched for this long after the event has coped with it. */
     private static final long WATCH_MS = Long.getLong("gavel.watchMs", 25_000);
 
@@ -222,18 +222,17 @@ final class EventTrial {
     }
 
     private static void until(String what, Callable<Boolean> condition) throws Exception {
-        Throwable failure = null;
-        for (long deadlineMs = nowMs() + PATIENCE_MS; nowMs() < deadlineMs; Thread.sleep(POLL_MS)) {
-            try {
-                if (condition.call()) {
-                    return;
-                }
-            } catch (CompletionException e) {
-                failure = e.getCause();
-                assertThat(failure).isInstanceOf(ClientException.class);
-            }
-        }
-        throw new AssertionError("waited in vain until " + what, failure);
+        Eventually.SLOWLY.sees(
+                what,
+                () -> {
+                    try {
+                        return condition.call();
+                    } catch (CompletionException e) {
+                        assertThat(e).hasCauseInstanceOf(ClientException.class);
+                        return e.getCause();
+                    }
+                },
+                Boolean.TRUE::equals);
     }
 
     private static long nowMs() {

@@ -24,12 +24,13 @@ import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.wire.Json;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Gives real nodes contact details and short codes, and searches everything that they show for them. */
-@Tag("full")
+@Tag("ci")
 class GuestSecretsIT {
     private static final int NODES = 4;
     private static final String PHONE = "0171 5550123";
@@ -89,7 +90,7 @@ class GuestSecretsIT {
 
     /** Uses the secrets in every way, and returns what Anna and another guest receive apart from her own code. */
     private String responses(GavelClient desk) throws Exception {
-        Polling.until(
+        Eventually.USUALLY.holds(
                 "a node serves phones", () -> !await(desk.webDirectory()).urls().isEmpty());
         Phone visitor = new Phone(await(desk.webDirectory()).urls().get(0));
         String sale = await(desk.start(
@@ -97,7 +98,7 @@ class GuestSecretsIT {
                 .auctionId();
         Phone other = visitor.checkIn("Ben");
         await(desk.changeEvent(EventChange.SetField.contactRequest(ContactRequest.EMAIL)));
-        Polling.until(
+        Eventually.USUALLY.holds(
                 "the node asks for an address",
                 () -> visitor.get(API + "/event").text().contains("\"email\""));
 

@@ -14,12 +14,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.testing.Eventually;
 
 /**
  * Runs the nodes of one jar on a {@link VirtualLan}, each with a data folder and namespaces of its own. The jar may
@@ -34,8 +34,10 @@ final class LanRing {
             Boolean.getBoolean("gavel.smallFootprint") ? JvmFlags.SMALL_FOOTPRINT : List.of();
 
     private static final String CLUSTER = " --bind lan --cluster class";
-    private static final long PATIENCE_MS = 300_000;
     private static final long POLL_MS = 1_000;
+
+    /** Testing a condition takes processor time from the nodes. */
+    static final Eventually RARELY = new Eventually(Eventually.SLOWLY.patience(), Duration.ofMillis(POLL_MS));
 
     /** A node that could see the manager's process would know of its end without a probe. */
     private static final List<String> OWN_PROCESSES =
@@ -135,12 +137,12 @@ final class LanRing {
 
     /** Waits until the node that started last has seen a complete ring. */
     void awaitAllMembers() throws Exception {
-        await("all nodes are members", () -> newest.output().contains(size + " members"));
+        RARELY.holds("all nodes are members", () -> newest.output().contains(size + " members"));
     }
 
     /** Replicas warm up after an auction's start, so this also waits for half of the cores to be free. */
     void awaitCalm() throws Exception {
-        await("the ring is calm", () -> {
+        RARELY.holds("the ring is calm", () -> {
             long beforeMs = processorMs(running.values());
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
             return processorMs(running.values()) - beforeMs
@@ -156,14 +158,5 @@ final class LanRing {
                 .flatMap(Optional::stream)
                 .mapToLong(Duration::toMillis)
                 .sum();
-    }
-
-    /** Testing a condition takes processor time from the nodes, so it is done rarely. */
-    static void await(String what, Callable<Boolean> condition) throws Exception {
-        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS);
-        do {
-            assertThat(System.nanoTime()).as(what).isLessThan(deadlineNs);
-            TimeUnit.MILLISECONDS.sleep(POLL_MS);
-        } while (!condition.call());
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +63,7 @@ class LostMachinesIT {
         List<LocalNode> left = List.of(cluster.process(auctioneer), cluster.process(cluster.awaitRole("idle")));
 
         switchOff(nodes.stream().filter(node -> !left.contains(node)).toList());
-        Polling.until(
+        Eventually.USUALLY.holds(
                 "the sale is known to be paused",
                 () -> clara.attempt("results --save part.csv").err().contains("'Second' cannot be reached"));
 

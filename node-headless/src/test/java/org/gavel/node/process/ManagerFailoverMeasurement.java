@@ -92,7 +92,7 @@ class ManagerFailoverMeasurement {
         long datagramsBefore = datagrams(survivors);
         LocalTime killedAt = LocalTime.now();
         ring.kill(manager);
-        LanRing.await("another manager serves", () -> !log.events(killedAt, RingLog.MANAGER_SERVES)
+        LanRing.RARELY.holds("another manager serves", () -> !log.events(killedAt, RingLog.MANAGER_SERVES)
                 .isEmpty());
         long datagrams = datagrams(survivors) - datagramsBefore;
         long microsEach = (LanRing.processorMs(survivors) - processorBeforeMs) * 1_000 / datagrams;

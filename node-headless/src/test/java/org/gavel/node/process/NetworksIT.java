@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the jar on awkward networks: without loopback broadcasts, behind firewalls, beside a container's network
  * interface, and with changing addresses.
  */
-@Tag("full")
+@Tag("ci")
 class NetworksIT {
     @TempDir
     Path home;
@@ -54,7 +55,7 @@ class NetworksIT {
                         .doesNotContain("firewall");
             }
             VirtualLan.Running node = lan.start(1, wsl, "node --bind lan --no-data --cluster other");
-            Polling.until("the node warns", () -> node.output().contains("WSL 2"));
+            Eventually.USUALLY.holds("the node warns", () -> node.output().contains("WSL 2"));
             assertThat(lan.start(1, wsl, "status --timeout 1s").ended().err()).doesNotContain("WSL");
 
             lan.ip(1, "link add loopback0 type veth peer name nowhere");

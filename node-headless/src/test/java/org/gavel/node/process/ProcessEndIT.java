@@ -17,7 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How node processes end: asked, turned away, left behind. */
-@Tag("full")
+@Tag("ci")
 class ProcessEndIT {
     /** What the Java machine reports after SIGTERM: 128 + 15. */
     private static final int TERMINATED = 143;

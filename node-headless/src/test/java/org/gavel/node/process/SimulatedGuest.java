@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import org.gavel.node.client.web.NewTokens;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.wire.Json;
+import org.gavel.testing.Eventually;
 
 /**
  * Uses the web API as the page does. It holds an event stream, and after a failure it moves to the next server, resumes
@@ -117,7 +118,7 @@ final class SimulatedGuest implements Closeable {
             } catch (IOException e) {
                 leave(tried);
             }
-            Polling.pause();
+            Eventually.USUALLY.rest();
         }
     }
 
@@ -150,7 +151,7 @@ final class SimulatedGuest implements Closeable {
             }
             disconnect();
             leave(tried);
-            Polling.pause();
+            Eventually.USUALLY.rest();
         }
     }
 

@@ -20,6 +20,7 @@ import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,7 +46,7 @@ class SlowMachinesMeasurement {
                 CpuLimit limit = new CpuLimit()) {
             startNodes(cluster);
             GavelClient seller = cluster.client("sela");
-            Polling.until(
+            Eventually.USUALLY.holds(
                     "the web nodes are listed",
                     () -> await(seller.currentWebDirectory()).urls().size() == WEB_NODES);
             ItemInfo item = await(seller.list()).items().get(0);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.apache.commons.io.file.PathUtils;
 import org.gavel.node.catalogue.postgres.TemporaryPostgres;
+import org.gavel.testing.Eventually;
 
 /** A PostgreSQL primary and its synchronous standby, each on a machine of its own, and 4 ms apart. */
 final class StandbyPair implements AutoCloseable {
@@ -67,7 +68,8 @@ final class StandbyPair implements AutoCloseable {
     }
 
     void awaitRows(int machine, String sql, List<String> rows) throws Exception {
-        Polling.until("'" + sql + "' gives " + rows, () -> rows(machine, sql).equals(rows));
+        Eventually.USUALLY.holds(
+                "'" + sql + "' gives " + rows, () -> rows(machine, sql).equals(rows));
     }
 
     private Path data(int machine) {

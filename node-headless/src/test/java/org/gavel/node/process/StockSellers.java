@@ -22,6 +22,7 @@ import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.StartRequest;
+import org.gavel.testing.Eventually;
 
 /** Auctions the same items on several clusters at once, and notes each sale as its bidders saw it. */
 final class StockSellers implements AutoCloseable {
@@ -77,7 +78,7 @@ final class StockSellers implements AutoCloseable {
     void awaitSales(int count) throws Exception {
         while (sales.size() < count) {
             int before = sales.size();
-            Polling.until(this::describeStall, () -> {
+            Eventually.USUALLY.holds(this::describeStall, () -> {
                 for (Future<?> worker : workers) {
                     if (worker.isDone()) {
                         worker.get();
@@ -133,7 +134,7 @@ final class StockSellers implements AutoCloseable {
                 return;
             } catch (RefusedException e) {
                 lastRefusal = e.getMessage();
-                Polling.pause();
+                Eventually.USUALLY.rest();
                 return;
             }
             Ending ending = new Ending();

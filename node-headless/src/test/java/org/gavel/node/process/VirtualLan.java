@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.NetworkInterface;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,17 +15,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.testing.Eventually;
 
 /**
  * Creates virtual machines for a test as network namespaces on a bridge, with their own interfaces, addresses and
  * firewalls. No traffic enters or leaves this network.
  */
 final class VirtualLan implements AutoCloseable {
-    private static final long PAUSE_MS = 100;
 
     private final String prefix = "gavel-" + Integer.toHexString(new SecureRandom().nextInt()) + "-";
     private final List<String> namespaces = new ArrayList<>();
@@ -218,14 +216,6 @@ final class VirtualLan implements AutoCloseable {
         return start(machine, List.of(), line).ended();
     }
 
-    void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(ProcessCluster.PATIENCE_MS);
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime()).as(what).isLessThan(deadlineNs);
-            TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
-        }
-    }
-
     List<ProcessHandle> programs(int machine) throws IOException {
         return programs(name(machine));
     }
@@ -254,27 +244,16 @@ final class VirtualLan implements AutoCloseable {
     }
 
     /** Waits until a process has printed a text. */
-    void awaitOutput(Running running, String text) throws InterruptedException {
-        await("'" + text + "' is printed", () -> {
-            try {
-                return running.output().contains(text);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+    void awaitOutput(Running running, String text) {
+        Eventually.USUALLY.sees("'" + text + "' is printed", running::output, output -> output.contains(text));
     }
 
     /** Repeats a command until what it prints satisfies a condition. */
-    void awaitAnswer(int machine, String line, Predicate<String> condition) throws InterruptedException {
-        await("the expected answer to '" + line + "'", () -> {
-            try {
-                return condition.test(run(machine, line).out());
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            } catch (InterruptedException e) {
-                throw new AssertionError(e);
-            }
-        });
+    void awaitAnswer(int machine, String line, Predicate<String> condition) {
+        Eventually.USUALLY.sees(
+                "the expected answer to '" + line + "'",
+                () -> run(machine, line),
+                ended -> condition.test(ended.out()));
     }
 
     void awaitRing(int machine, int members, String options) throws InterruptedException {

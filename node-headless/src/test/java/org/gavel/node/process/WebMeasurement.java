@@ -26,6 +26,7 @@ import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.node.runtime.supervisor.NodeLaunch;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.WebAddress;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,7 +98,7 @@ class WebMeasurement {
 
     /** Returns the addresses of the auctioneer and its followers, in this order. */
     private static List<String> servers(ProcessCluster cluster, GavelClient clerk) throws Exception {
-        Polling.until(
+        Eventually.USUALLY.holds(
                 "all nodes are listed",
                 () -> await(clerk.currentWebDirectory()).urls().size() == NODES);
         Uid manager = Uid.parseHex(cluster.awaitRole("inm").uid());

@@ -18,6 +18,7 @@ import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.node.web.EventStream;
 import org.gavel.node.web.Phone;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the real jar as a node, with and without {@code --web}. */
-@Tag("full")
+@Tag("ci")
 class WebNodeIT {
     private static final String WEB = "web url=";
 
@@ -66,7 +67,8 @@ class WebNodeIT {
 
     private List<String> awaitUrls(int count) throws Exception {
         String expected = "(?s)(.*?" + WEB + "\\S+\\R){" + count + "}";
-        Polling.until("the web addresses are printed", () -> read("out").matches(expected));
+        Eventually.USUALLY.holds(
+                "the web addresses are printed", () -> read("out").matches(expected));
         return read("out")
                 .lines()
                 .filter(line -> line.startsWith(WEB))
@@ -77,7 +79,7 @@ class WebNodeIT {
     @Test
     void shouldLoadNoWebCodeWithoutTheOption() throws Exception {
         start(ProcessCluster.program(), List.of("-verbose:class"), "--port " + NodeProcesses.freePort());
-        Polling.until("the node is the manager", () -> read("err").contains("this node is the manager"));
+        Eventually.USUALLY.holds("the node is the manager", () -> read("err").contains("this node is the manager"));
 
         assertThat(read("out"))
                 .contains("org.gavel.node.server.ServerNode")
@@ -102,7 +104,7 @@ class WebNodeIT {
     private String startWithCollectorLog(String flag) throws Exception {
         List<String> flags = List.of("-XX:+AlwaysActAsServerClassMachine", "-Xlog:gc", flag);
         startWithOnly(ProcessCluster.program(), flags, "--web 0 --port " + NodeProcesses.freePort());
-        Polling.until("the page is served", () -> read("out").contains(WEB));
+        Eventually.USUALLY.holds("the page is served", () -> read("out").contains(WEB));
         return read("out");
     }
 
@@ -115,7 +117,7 @@ class WebNodeIT {
         String url = awaitUrls(1).get(0);
         Files.write(jar, new byte[1]);
         Phone phone = new Phone(url).with("Accept-Encoding", "gzip");
-        Polling.until("the node lists itself", () -> phone.servers().equals(List.of(url)));
+        Eventually.USUALLY.holds("the node lists itself", () -> phone.servers().equals(List.of(url)));
 
         assertThat(read("out")).matches("ready uid=\\w+ address=\\S+\\Rweb url=http://127.0.0.1:\\d+\\R");
         assertThat(phone.get("/").text()).contains("<html");
@@ -147,7 +149,8 @@ class WebNodeIT {
             start(ProcessCluster.program(), List.of(), options);
             List<String> urls = awaitUrls(3);
             Phone phone = new Phone(urls.get(0));
-            Polling.until("all nodes are listed", () -> phone.servers().containsAll(urls));
+            Eventually.USUALLY.holds(
+                    "all nodes are listed", () -> phone.servers().containsAll(urls));
 
             await(cluster.client("olga").fault("amber", "isolate", TimeUnit.MINUTES.toMillis(10)));
             try (EventStream stream = phone.events(API + "/events")) {
@@ -172,7 +175,7 @@ class WebNodeIT {
 
     /** The command prints only an address that the ring lists and that answers. */
     private static void awaitAnswerAt(VirtualLan lan, String url) throws Exception {
-        Polling.until(
+        Eventually.USUALLY.holds(
                 url + " is announced",
                 () -> lan.run(1, "web-address --bind lan --json").out().contains(url));
     }

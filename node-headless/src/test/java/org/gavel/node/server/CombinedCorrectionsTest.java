@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * compares runs: {@link RandomBidding} a corrected lot with one that never had the bid, and {@link RandomDesk} the
  * bills before and after what must not change them, such as a repetition. {@link SecretMaxima} reads the histories.
  */
-@Tag("full")
+@Tag("ci")
 class CombinedCorrectionsTest {
     private static final int USUAL_SEEDS = 60;
     private static final long FIRST_SEED = Long.getLong("gavel.firstSeed", 1);

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * One auction from its start over bids, a take-over and a replacement to its end, again and again; each time the node that takes the n-th traced step
  * crashes at that very step. Every role so dies at every step that it traces. {@code -Dgavel.step=N} repeats one.
  */
-@Tag("full")
+@Tag("ci")
 class CrashAtEachStepTest {
     /** What belongs to the life of an auction; heartbeats and discovery run all the time and would only repeat each other. */
     private static final Set<String> PROTOCOLS = Set.of("election", "replication", "ring", "auction");

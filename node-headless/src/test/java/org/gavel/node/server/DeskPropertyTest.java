@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Mixes sales and repairs at the desk on a simulated cluster, and compares all bills and the stock with a model. */
-@Tag("full")
+@Tag("ci")
 class DeskPropertyTest {
     private static final String SALE = "evening-1";
     private static final int STEPS = 120;

@@ -21,11 +21,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Counts the datagrams that a disturbance adds to those of an idle ring, for each member. */
-@Tag("full")
+@Tag("ci")
 class FailureCostTest {
-    /** Rings of a hundred take a minute, so only {@code mvn -Pfull} runs them. */
+    /** Rings of a hundred take a minute, so only {@code mvn -Prelease} runs them. */
     private static final List<Integer> SIZES =
-            Boolean.getBoolean("gavel.full") ? List.of(10, 30, 100) : List.of(10, 30);
+            Boolean.getBoolean("gavel.exhaustive") ? List.of(10, 30, 100) : List.of(10, 30);
 
     private static final long WINDOW_MS = 20_000;
     private static final long FOR_EVER_MS = 3_600_000;
@@ -101,13 +101,13 @@ class FailureCostTest {
                 .isLessThanOrEqualTo(disturbance.datagramsMax(size));
     }
 
-    /** The loss of one node is also played with the delays of Wi-Fi, and with five seeds under {@code -Pfull}. */
+    /** The loss of one node is also played with the delays of Wi-Fi, and with five seeds under {@code -Prelease}. */
     static Stream<Arguments> cases() {
         long first = SimulatedNetwork.seedOr(1);
         List<Arguments> cases = new ArrayList<>();
         for (Disturbance disturbance : Disturbance.values()) {
             boolean isOfOneNode = disturbance.compareTo(Disturbance.MACHINE_OF_FOUR_UNPLUGGED) < 0;
-            int seeds = isOfOneNode && Boolean.getBoolean("gavel.full") ? 5 : 1;
+            int seeds = isOfOneNode && Boolean.getBoolean("gavel.exhaustive") ? 5 : 1;
             for (int size : SIZES) {
                 for (long seed = first; seed < first + seeds; seed++) {
                     cases.add(Arguments.of(disturbance, size, seed, false));

@@ -141,7 +141,7 @@ class ItemsInClusterTest {
 
     /** JSON needs seven bytes for a line separator in a message, which is more than for any other character. */
     @Test
-    @Tag("full")
+    @Tag("ci")
     void shouldShortenAPageThatWouldNotFitInAMessage() {
         cluster.items(List.of()).start(3).settle();
         assertThat(cluster.refusal(items.importAll(lots(0, 1_000, "\u2028")))).contains("split the list");

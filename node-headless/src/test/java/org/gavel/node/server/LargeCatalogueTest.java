@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Tests a catalogue of the maximum size, with the longest texts and the characters that take the most bytes to encode.
  */
-@Tag("full")
+@Tag("ci")
 class LargeCatalogueTest {
     private static final int ITEMS = ItemCatalogue.ITEMS_MAX;
 

@@ -90,7 +90,7 @@ class ManyWatchersTest {
 
     @ParameterizedTest
     @ValueSource(longs = {4_000, 7_500, 9_000, 15_000})
-    @Tag("full")
+    @Tag("ci")
     void shouldCatchUpInACrowdAfterBeingCutOff(long cutMs) {
         cluster.start(4).settle();
         SimulatedApp app = SimulatedApp.watching(cluster, 30).get(0);
@@ -108,7 +108,7 @@ class ManyWatchersTest {
                 8_000);
     }
 
-    @Tag("full")
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldServeTheClassWithoutANeedlessFailover(boolean allAtOnce) {
@@ -153,7 +153,7 @@ class ManyWatchersTest {
         }
     }
 
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldFailOverAgainAndAgainInFrontOfACrowd() {
         cluster.onOneMachine().lasting().sellLamp(7, 600_000, cluster.bidder("anna"));

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests maximum bids and buy now through clients and nodes that crash. The single item and the lot both start at 5,
  * have an increment of 1 and can be bought for 80.
  */
-@Tag("full")
+@Tag("ci")
 class MaximumBidsInClusterTest {
     private static final Item LAMP = new Item("lamp", "Lamp", null, 5_00, 1_00, null).withBuyNow(80_00L);
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that no guest gets a paddle that a clerk has used for somebody else. */
-@Tag("full")
+@Tag("ci")
 class PaddlesInClusterTest {
     private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
     private final WebEvening evening = new WebEvening(cluster);

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the lab does with real hosts: six nodes and two bidders fall apart, any two sides of them, for 20 s under load, and come together again. */
-@Tag("full")
+@Tag("ci")
 class PartitionTest {
     private static final int NODES = 6;
     private static final long APART_MS = 20_000;

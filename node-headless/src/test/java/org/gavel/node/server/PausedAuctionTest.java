@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what users see while an auction or a ring waits for machines that are switched off. */
-@Tag("full")
+@Tag("ci")
 class PausedAuctionTest {
     private static final String LAMP = "lamp-1";
 

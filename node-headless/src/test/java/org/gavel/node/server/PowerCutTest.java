@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Tests that nodes with durable logs resume where they stopped, however many lose power (protocol.md sections 1, 7 and
  * 9).
  */
-@Tag("full")
+@Tag("ci")
 class PowerCutTest {
     private static final String LAMP = "lamp-1";
     private static final long HOUR_MS = 3_600_000;

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a sale of many lots on nodes that crash, from the point of view of its clerk and its bidders. */
-@Tag("full")
+@Tag("ci")
 class SaleOfManyLotsTest {
     private static final String EVENING = "evening-1";
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Measures how long clients wait when a machine goes silent, and checks who may replace a leader. */
-@Tag("full")
+@Tag("ci")
 class SilentFailoverTest {
     private static final String LAMP = "lamp-1";
     private static final int SEEDS = 3;

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that readers are shown only committed prices, and the further stored bids apart from them. */
-@Tag("full")
+@Tag("ci")
 class UnconfirmedBidsTest {
     private static final long FIRST_SEED = Long.getLong("gavel.firstSeed", 1);
     private static final int SEEDS = Integer.getInteger("gavel.seeds", 12);

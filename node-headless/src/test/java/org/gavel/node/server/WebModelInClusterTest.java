@@ -44,7 +44,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what a web node's model shows and does, on a simulated cluster. */
-@Tag("full")
+@Tag("ci")
 class WebModelInClusterTest {
     private static final String PICTURE = "ab".repeat(16);
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * newcomer assigned. The campaign draws such moments rarely. One node at most is ended before the cluster is whole again. {@code -Dgavel.seed=N} runs one seed,
  * {@code -Dgavel.seeds=N} so many.
  */
-@Tag("full")
+@Tag("ci")
 class WorstMomentTest {
     private static final Set<String> DECISIONS = Set.of("nominated", "elected", "promised", "serving", "assigned", "left", "joined", "dead", "no-copy", "take-over-failed",
         "suspected", "searching", "refused", "cleared", "founding", "view", "learner", "draining", "forgotten", "token-passed", "token-swallowed");

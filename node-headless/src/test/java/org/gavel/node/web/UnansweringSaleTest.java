@@ -3,7 +3,6 @@ package org.gavel.node.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.node.web.Phone.API;
 import static org.gavel.node.web.WebCluster.await;
-import static org.gavel.node.web.WebCluster.until;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -11,11 +10,12 @@ import java.util.List;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests a web node that starts while a sale has no quorum, as the first computer does after a power cut. */
-@Tag("full")
+@Tag("ci")
 class UnansweringSaleTest {
     @Test
     void shouldNameTheSaleThatItCannotShow() throws Exception {
@@ -32,7 +32,7 @@ class UnansweringSaleTest {
             }
 
             Phone phone = new Phone(cluster.add(true).url());
-            until(
+            Eventually.USUALLY.holds(
                     "the node has reached its cluster",
                     () -> phone.get(API + "/sales").status() == 200);
             try (EventStream events = phone.events(API + "/events")) {

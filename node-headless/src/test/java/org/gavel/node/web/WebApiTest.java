@@ -3,7 +3,6 @@ package org.gavel.node.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.node.web.Phone.API;
 import static org.gavel.node.web.WebCluster.await;
-import static org.gavel.node.web.WebCluster.until;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -19,6 +18,7 @@ import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.wire.Json;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +56,7 @@ class WebApiTest {
         first = cluster.phone(0);
         second = cluster.phone(1);
         for (Phone phone : List.of(first, second)) {
-            until(
+            Eventually.USUALLY.holds(
                     "the sale runs",
                     () -> phone.get(API + "/sales/" + sale).text().contains("\"running\""));
         }
@@ -137,7 +137,7 @@ class WebApiTest {
             assertThat(signIn(first, neighbour.paddle(), otherCode).status()).isEqualTo(201);
             assertThat(signIn(first, paddle, otherCode).problem()).isEqualTo("401 wrong-short-code");
         }
-        until(
+        Eventually.USUALLY.holds(
                 "guesses are refused",
                 () -> signIn(first, paddle, otherCode).problem().equals("429 too-many-attempts"));
 
@@ -166,7 +166,8 @@ class WebApiTest {
 
         assertThat(first.get(path).text()).contains("\"fixedPrice\":{\"priceCents\":2000,\"sold\":2,\"left\":1}");
         assertThat(buyer.me().toString()).contains("\"bought\":2");
-        until("the bill has both", () -> buyer.me().toString().contains("\"totalCents\":4000"));
+        Eventually.USUALLY.holds(
+                "the bill has both", () -> buyer.me().toString().contains("\"totalCents\":4000"));
     }
 
     @Test
@@ -212,13 +213,14 @@ class WebApiTest {
             owner.bid(sale, "3", "buyNowCents", 500_00).ok();
             owner.bid(sale, "4", "maximumCents", MAXIMUM_CENTS).ok();
             int paddle = owner.paddle();
-            until(
+            Eventually.USUALLY.holds(
                     "the ledger lists the guest",
                     () -> !await(cluster.clerk().ledger()).find("" + paddle).isEmpty());
             Ledger ledger = await(cluster.clerk().ledger());
             await(cluster.clerk()
                     .record(ledger.changes().charge(ledger.guest("" + paddle), "Raffle", 4_321, "EUR"), ""));
-            until("the bill has the charge", () -> owner.me().toString().contains("Raffle"));
+            Eventually.USUALLY.holds(
+                    "the bill has the charge", () -> owner.me().toString().contains("Raffle"));
             Phone.Answer outbid = rival.bid(sale, "4", "amountCents", 30_00);
             stream.await("sale", event -> hasLot(event, "4", 31_00));
 
@@ -273,7 +275,7 @@ class WebApiTest {
             assertThat(guest.bid(sale, "7", "amountCents", 15_00).problem()).isEqualTo("403 blocked");
 
             await(cluster.clerk().signOut(paddle));
-            until("the stream ends", () -> stream.next() == null);
+            Eventually.USUALLY.holds("the stream ends", () -> stream.next() == null);
             assertThat(guest.get(API + "/me").problem()).isEqualTo("401 unknown-token");
         }
     }
@@ -292,13 +294,13 @@ class WebApiTest {
         assertThat(guest.bid("other-9", "1", "amountCents", 15_00).problem()).isEqualTo("404 no-such-sale");
     }
 
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldOfferASingleAuctionAsASaleOfOneLot() throws Exception {
         for (int i = 0; i < 4; i++) {
             cluster.add(false);
         }
-        until(
+        Eventually.USUALLY.holds(
                 "three nodes are idle",
                 () -> await(cluster.clerk().status()).nodes().stream()
                                 .filter(node -> node.role().equals("idle"))
@@ -323,14 +325,15 @@ class WebApiTest {
                 .isEqualTo(guest.paddle());
     }
 
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldListAWebNodeForAsLongAsItLives() throws Exception {
         WebCluster.Node late = cluster.add(true);
         String url = late.url();
-        until("the new node is listed", () -> first.servers().contains(url));
+        Eventually.USUALLY.holds("the new node is listed", () -> first.servers().contains(url));
         late.stop();
-        until("the node is not listed", () -> !first.servers().contains(url));
+        Eventually.USUALLY.holds(
+                "the node is not listed", () -> !first.servers().contains(url));
 
         assertThat(first.servers())
                 .containsExactlyInAnyOrder(

@@ -9,11 +9,9 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.runtime.NodeConfig;
 import org.gavel.node.runtime.NodeOutput;
@@ -34,6 +32,7 @@ import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.ClusterKey;
 import org.gavel.protocol.seal.IdentityKey;
 import org.gavel.protocol.seal.Operators;
+import org.gavel.testing.Eventually;
 
 /**
  * Runs a cluster with web nodes inside the test's own JVM, on real loopback sockets, which is much quicker than
@@ -45,8 +44,6 @@ public final class WebCluster implements AutoCloseable {
     public static final long PATIENCE_MS = 60_000;
     /** One node is the manager, and an auction takes three. */
     public static final int NODES_FOR_ONE_SALE = 4;
-
-    private static final long POLL_MS = 10;
 
     private final BindAddress bind = BindAddress.resolve("loopback");
     private final int port = NodeProcesses.freePort();
@@ -70,11 +67,12 @@ public final class WebCluster implements AutoCloseable {
         clerk = client("clara");
         for (int i = 0; i < webNodes; i++) {
             Phone phone = phone(i);
-            until(
+            Eventually.USUALLY.holds(
                     "web node " + i + " lists all web nodes",
                     () -> phone.servers().size() == webNodes);
         }
-        until("all nodes have joined", () -> await(clerk.status()).nodes().size() == nodeCount);
+        Eventually.USUALLY.holds(
+                "all nodes have joined", () -> await(clerk.status()).nodes().size() == nodeCount);
     }
 
     /** Starts an open cluster. */
@@ -158,15 +156,6 @@ public final class WebCluster implements AutoCloseable {
 
     public static <T> T await(CompletableFuture<T> answer) throws Exception {
         return answer.get(PATIENCE_MS, TimeUnit.MILLISECONDS);
-    }
-
-    /** Waits for a condition that nothing announces. */
-    public static void until(String what, Callable<Boolean> condition) throws Exception {
-        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MS);
-        while (!condition.call()) {
-            assertThat(System.nanoTime() - deadlineNs).as(what).isNegative();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MS));
-        }
     }
 
     @Override

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
  * {@code mvn -pl shared-protocol test -Dtest=AuctionPropertyTest -Dgavel.seed=N}.
  */
 class AuctionPropertyTest {
-    private static final int SEEDS = Boolean.getBoolean("gavel.full") ? 200 : 40;
+    private static final int SEEDS = Boolean.getBoolean("gavel.exhaustive") ? 200 : 40;
     private static final int COMMANDS = 300;
 
     @Test

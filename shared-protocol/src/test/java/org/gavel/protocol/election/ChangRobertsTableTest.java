@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Message counts up to 64 members, over the real link layer on the simulated host: Chang and Roberts 1979, theorem and analysis; protocol.md section 6. */
-@Tag("full")
+@Tag("ci")
 class ChangRobertsTableTest {
     private static final int SAMPLES = 30;
 

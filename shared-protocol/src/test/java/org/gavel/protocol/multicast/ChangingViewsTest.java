@@ -34,7 +34,7 @@ class ChangingViewsTest {
     @Test
     void shouldAgreeWhoeverComesGoesAndReturns() {
         long first = SimulatedNetwork.seedOr(1);
-        long last = System.getProperty("gavel.seed") == null ? Integer.getInteger("gavel.views.seeds", Boolean.getBoolean("gavel.full") ? 500 : 25) : first;
+        long last = System.getProperty("gavel.seed") == null ? Integer.getInteger("gavel.views.seeds", Boolean.getBoolean("gavel.exhaustive") ? 500 : 25) : first;
         long judged = 0;
         for (long seed = first; seed <= last; seed++) {
             judged += new Storm(seed).play();

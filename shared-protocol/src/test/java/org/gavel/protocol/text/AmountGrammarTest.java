@@ -199,7 +199,7 @@ class AmountGrammarTest {
     }
 
     /** Covers the formats in which spreadsheets, shops and banks in every locale write an amount with cents. */
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldReadWhatEveryLocaleWrites() {
         Map<String, Long> written = new TreeMap<>();

@@ -108,7 +108,7 @@ class NamesTest {
         assertThat(Names.key(" LAMP-1")).isEqualTo("lamp-1");
     }
 
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldGiveEveryLetterOneKeyInBothCases() {
         int[] letters = IntStream.rangeClosed(0, Character.MAX_CODE_POINT)

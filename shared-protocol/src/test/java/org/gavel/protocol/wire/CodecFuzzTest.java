@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Whatever the bytes: a message, or a MalformedException with a sentence. */
 class CodecFuzzTest {
-    private static final int DATAGRAMS = 100_000 / (Boolean.getBoolean("gavel.full") ? 1 : 5);
+    private static final int DATAGRAMS = 100_000 / (Boolean.getBoolean("gavel.exhaustive") ? 1 : 5);
     private static final long CLUSTER = DatagramCodec.clusterId("gavel");
 
     private final MessageCodec codec = new MessageCodec();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the app and {@code explain} tell an election of a manager as it happened. */
-@Tag("full")
+@Tag("ci")
 class ElectionRecordTest {
     private final WatchedWorld watched = new WatchedWorld(1);
     private final World world = watched.world();

@@ -33,10 +33,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * half of the events late, and an {@code explain} that comes afterwards must all tell what the simulator saw.
  * {@code -Dgavel.seed=FIRST -Dgavel.seeds=COUNT} runs other seeds.
  */
-@Tag("full")
+@Tag("ci")
 class OneStoryTest {
     private static final String LAMP = "lamp-1";
-    private static final int SEEDS = Boolean.getBoolean("gavel.full") ? 60 : 7;
+    private static final int SEEDS = Boolean.getBoolean("gavel.exhaustive") ? 60 : 7;
     private static final int NODES = 7;
     private static final int FAULTS = 3;
     private static final int CROWD = 10;

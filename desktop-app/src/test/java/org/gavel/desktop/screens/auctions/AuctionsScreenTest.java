@@ -17,7 +17,7 @@ import org.gavel.protocol.client.AuctionListener;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("full")
+@Tag("ci")
 class AuctionsScreenTest extends AuctionsWindow {
     @Test
     void shouldOfferOneButtonOnAnEmptyBoard() {

@@ -19,8 +19,7 @@ import org.gavel.protocol.wire.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("full")
-@Tag("long")
+@Tag("ci")
 class BidFormTest extends AuctionsWindow {
     private static final String TOO_LOW =
             "Bid rejected: €60 is not enough: the price is €70 and the increment is €5; bid at least €75";

@@ -14,7 +14,7 @@ import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("full")
+@Tag("ci")
 class EndAuctionTest {
     @Test
     void shouldWarnThatNoNodeIsIdleUntilTheSellerHasEndedTheAuction() {

@@ -31,8 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("full")
-@Tag("long")
+@Tag("ci")
 class SaleOnBoardTest extends AuctionsWindow {
     private static AuctionInfo running() {
         return new AuctionInfo(

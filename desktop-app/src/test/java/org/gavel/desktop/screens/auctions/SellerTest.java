@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The user of the app has started the auction elsewhere, for example in a terminal. */
 @Timeout(240)
-@Tag("full")
+@Tag("ci")
 class SellerTest extends AuctionsWindow {
     private static final String OWN_ITEM = "You can't bid on your own item.";
 

@@ -24,7 +24,7 @@ import org.gavel.protocol.client.StartResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("full")
+@Tag("ci")
 class StartFormTest extends AuctionsWindow {
     @Test
     void shouldStartAnAuctionByKeyboardAlone() {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Uses the Guests screen of a faked event. */
-@Tag("full")
+@Tag("ci")
 class GuestsScreenTest {
     private final FakeEvent event = new FakeEvent();
     private final TestWindow window =

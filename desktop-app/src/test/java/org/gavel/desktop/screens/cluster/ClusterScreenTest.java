@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxRobot;
 
-@Tag("full")
+@Tag("ci")
 class ClusterScreenTest {
     private static final int RING = 6;
     private static final Path PICTURES = Path.of("target", "pictures");

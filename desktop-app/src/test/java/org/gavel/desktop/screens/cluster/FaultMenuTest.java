@@ -36,8 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
 /** Causes each fault from the menu, and checks that it acts, is drawn, and ends. */
-@Tag("full")
-@Tag("long")
+@Tag("ci")
 class FaultMenuTest {
     private final FxRobot robot = new FxRobot();
     private TestWindow window;

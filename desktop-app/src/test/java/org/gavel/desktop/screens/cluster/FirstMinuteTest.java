@@ -116,7 +116,7 @@ class FirstMinuteTest {
         return auctions.get(0);
     }
 
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldLeadFromStartToEndByKeyboardWithoutMovingTheRing() {
         simulate();
@@ -192,7 +192,7 @@ class FirstMinuteTest {
         });
     }
 
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldLeadFromStartToEndByMouseAlone() {
         openWithoutAName(1_366);
@@ -210,7 +210,7 @@ class FirstMinuteTest {
         clickUntil("election-skip", () -> progress.getText().equals("3 of 3 steps done"));
     }
 
-    @Tag("full")
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(ints = {1_200, 1_366})
     void shouldShowTheWholeHintAboutTheNameOnASmallLaptop(int width) {
@@ -232,7 +232,7 @@ class FirstMinuteTest {
         }
     }
 
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldBidBesideTheRingAndBeAnsweredByTheRival() {
         simulate();

@@ -78,7 +78,7 @@ class FocusTabsTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("ci")
     void shouldFocusOnTheChosenGroupAndOutlineTheOtherAuctions() {
         list(LAMP);
         TestWindow.await(

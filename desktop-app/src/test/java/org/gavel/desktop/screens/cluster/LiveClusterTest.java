@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Timeout;
 
 /** Real node processes behind the window: what is done to them is seen on the ring. One story, since starting processes is what takes time. */
 @Tag("release")
-@Tag("long")
 class LiveClusterTest {
     private static final int NODES = 6;
     private static final long FAULT_MS = 6_500;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Kills nodes on three simulated machines, and leaves a picture of the window in target/pictures. */
-@Tag("full")
+@Tag("ci")
 class MachinesTest {
     @Test
     void shouldShowNoMachineIfThereIsOnlyOne() {

@@ -21,13 +21,13 @@ import org.junit.jupiter.params.provider.ValueSource;
  * only if its giver could not know everything: faults beyond a pulled cable, the disk of a node that is off, or voters
  * that only nodes out of reach know of.
  */
-@Tag("long")
 class TruthfulScreenTest {
     private static final int FAULTS = 4;
 
     static LongStream seeds() {
         long first = Long.getLong("gavel.firstSeed", 1);
-        return LongStream.range(first, first + Long.getLong("gavel.seeds", Boolean.getBoolean("gavel.full") ? 150 : 9));
+        return LongStream.range(
+                first, first + Long.getLong("gavel.seeds", Boolean.getBoolean("gavel.exhaustive") ? 150 : 9));
     }
 
     static LongStream oneSeedOfEachShape() {
@@ -63,7 +63,7 @@ class TruthfulScreenTest {
         }
     }
 
-    @Tag("full")
+    @Tag("ci")
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("furtherSeeds")
     @Tag("release")

@@ -33,8 +33,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("full")
-@Tag("long")
+@Tag("ci")
 class ElectionPlayerTest {
     private final SteppedCluster cluster = new SteppedCluster(3, 7);
     private final ElectionPlayer player = cluster.player();

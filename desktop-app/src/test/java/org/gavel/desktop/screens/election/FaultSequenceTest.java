@@ -38,8 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * compares every frame, every result card and {@code explain} with what the simulated nodes really did. A second kind
  * of sequence has the faults of a lab of three machines, and also checks the bid panel.
  */
-@Tag("full")
-@Tag("long")
+@Tag("ci")
 class FaultSequenceTest {
     private static final String AUCTION = "lamp-1";
     private static final int FAULTS = 5;
@@ -63,7 +62,7 @@ class FaultSequenceTest {
 
     /** Each sequence of the sample, and 213, has exposed a different false picture. */
     static LongStream seeds() {
-        return Boolean.getBoolean("gavel.full")
+        return Boolean.getBoolean("gavel.exhaustive")
                 ? LongStream.concat(LongStream.range(0, 200), LongStream.of(213))
                 : LongStream.of(5, 13, 16, 17, 22, 24, 37);
     }
@@ -85,7 +84,7 @@ class FaultSequenceTest {
 
     /** Seed 104 hides an election from the app, and in 123 the auctioneer also becomes the manager. */
     static LongStream labSeeds() {
-        return Boolean.getBoolean("gavel.full") ? LongStream.range(100, 140) : LongStream.of(104, 123);
+        return Boolean.getBoolean("gavel.exhaustive") ? LongStream.range(100, 140) : LongStream.of(104, 123);
     }
 
     @ParameterizedTest

@@ -20,8 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the steps and the result of an election give way to what has happened since. */
-@Tag("long")
-@Tag("full")
+@Tag("ci")
 class OvertakenTest {
     private static final String LAMP = "lamp-1";
 

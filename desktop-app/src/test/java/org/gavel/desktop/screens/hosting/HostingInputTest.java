@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("full")
+@Tag("ci")
 class HostingInputTest {
     @ParameterizedTest
     @CsvSource({"de-DE, €", "en-GB, £", "en-US, $", "de-CH, CHF", "en, ''", "en-AQ, ''"})

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("full")
+@Tag("ci")
 class LearnScreenTest {
     /** A lesson with no long waits. */
     private static final String LESSON =

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 class LessonRepetitionTest {
     static Stream<String> lessons() {
-        return LessonLibrary.names().stream().limit(Boolean.getBoolean("gavel.full") ? Long.MAX_VALUE : 2);
+        return LessonLibrary.names().stream().limit(Boolean.getBoolean("gavel.exhaustive") ? Long.MAX_VALUE : 2);
     }
 
     @ParameterizedTest

@@ -2,27 +2,25 @@ package org.gavel.desktop.screens.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.screens.learn.lesson.LessonLibrary;
 import org.gavel.desktop.screens.learn.lesson.LessonView.State;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.testfx.util.WaitForAsyncUtils;
 
 /** Plays a lesson through its feed, without a window. */
-@Tag("full")
-@Tag("long")
+@Tag("ci")
 class LessonRunTest {
     private ClusterView view = ClusterView.EMPTY;
 
-    private void await(LessonRun run, BooleanSupplier condition) throws TimeoutException {
-        WaitForAsyncUtils.waitFor(60, TimeUnit.SECONDS, () -> {
+    private void await(LessonRun run, BooleanSupplier condition) {
+        Eventually.USUALLY.holds(() -> "the lesson goes on from " + view, () -> {
             view = run.tick().view();
             return condition.getAsBoolean();
         });

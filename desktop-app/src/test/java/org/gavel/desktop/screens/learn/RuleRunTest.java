@@ -33,8 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the app shows a broken rule. */
-@Tag("full")
-@Tag("long")
+@Tag("ci")
 class RuleRunTest {
     private static final BrokenRule RULE = BrokenRule.named("answer-at-once").orElseThrow();
 

@@ -23,8 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
-@Tag("full")
-@Tag("long")
+@Tag("ci")
 class PowerCutWindowTest {
     private static final int NODES = 5;
 

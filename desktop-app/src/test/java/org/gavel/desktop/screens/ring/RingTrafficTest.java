@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the heartbeats, bids and links that the ring draws with what simulated nodes really do. */
-@Tag("full")
+@Tag("ci")
 class RingTrafficTest {
     private static final String AUCTION = "lamp-1";
 

@@ -15,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mistypes the lines that name nobody, and requires that none of them gives a guest a name. */
-@Tag("long")
 class MistypedLinesTest {
     private static final String KEYS = "abcdefghijklmnopqrstuvwxyz0123456789 #.,-/";
     private static final List<String> LINES = List.of(
@@ -47,7 +46,7 @@ class MistypedLinesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"live", "timed", "silent"})
-    @Tag("full")
+    @Tag("ci")
     void shouldRenameNobody(String way) {
         SaleInfo sale = SampleSale.waiting(way, 20, SampleSale.ME).open(3).info();
         Random random = new Random(1);

@@ -89,7 +89,7 @@ class ProjectorLanguagesTest {
                 .contains("Lots · Page 1 of 2", "1 min 12 s left");
     }
 
-    @Tag("full")
+    @Tag("ci")
     @ParameterizedTest
     @MethodSource("org.gavel.node.text.language.Languages#codes")
     void shouldShowEveryTextWhole(String code) {

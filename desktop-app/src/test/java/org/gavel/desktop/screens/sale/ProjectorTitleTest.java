@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.api.FxToolkit;
 
-@Tag("full")
+@Tag("ci")
 class ProjectorTitleTest {
     private static final String FAIR = "Oak School Fair";
 

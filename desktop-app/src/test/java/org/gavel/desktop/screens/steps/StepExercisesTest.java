@@ -33,8 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.testfx.api.FxRobot;
 
 /** Performs the exercises of the teacher's guide in the window, with the mouse and with the keyboard alone. */
-@Tag("full")
-@Tag("long")
+@Tag("ci")
 class StepExercisesTest {
     private static final int TRIES_MAX = 80;
     private static final long BID_CENTS = 5_500;
@@ -50,9 +49,9 @@ class StepExercisesTest {
     /** The report that the window has drawn last. */
     private volatile StepReport drawn;
 
-    /** Each exercise uses one device, and with {@code gavel.full} the other one too. */
+    /** Each exercise uses one device, and with {@code gavel.exhaustive} the other one too. */
     static Stream<Boolean> keyboardFirst() {
-        return Stream.of(true, false).limit(Boolean.getBoolean("gavel.full") ? 2 : 1);
+        return Stream.of(true, false).limit(Boolean.getBoolean("gavel.exhaustive") ? 2 : 1);
     }
 
     static Stream<Boolean> mouseFirst() {

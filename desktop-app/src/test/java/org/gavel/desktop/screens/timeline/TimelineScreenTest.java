@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
 /** Tests that the diagram, the log and the controls work together in a window. */
-@Tag("full")
+@Tag("ci")
 class TimelineScreenTest {
     private final FxRobot robot = new FxRobot();
     private final FakeFeed feed = FakeFeed.ringOf(3);

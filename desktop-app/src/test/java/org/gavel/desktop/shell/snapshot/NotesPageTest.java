@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxToolkit;
 
-@Tag("full")
+@Tag("ci")
 class NotesPageTest {
     private static final int PNG_WIDTH_OFFSET = 16;
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the catalogue's contract against a real PostgreSQL server. */
-@Tag("full")
+@Tag("ci")
 class PostgresCatalogueTest extends ExternalCatalogueContractTest {
     private static TemporaryPostgres postgres;
     private PostgresStore store;

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests what the catalogue's contract leaves out: other programs' rows and views, rival clusters, and outages. */
-@Tag("full")
+@Tag("ci")
 class PostgresStoreTest {
     private static final Item LAMP = new Item("lamp", "Lamp", null, 4_000, 500, null);
     private static final ItemClaim OURS = new ItemClaim("lamp", "a1", "lamp-1", "r1");

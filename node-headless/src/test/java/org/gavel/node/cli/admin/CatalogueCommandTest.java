@@ -48,7 +48,7 @@ class CatalogueCommandTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("ci")
     void shouldCreateTablesReportRowsAndFreeAClaim() throws Exception {
         try (TemporaryPostgres postgres = TemporaryPostgres.start()) {
             String url = postgres.url();
@@ -78,7 +78,7 @@ class CatalogueCommandTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("ci")
     void shouldRefuseADatabaseThatCouldNotRecordASale() throws Exception {
         try (TemporaryPostgres postgres = TemporaryPostgres.start()) {
             program.environment = Map.of("GAVEL_CONFIG", "none", "PGPASSWORD", TemporaryPostgres.PASSWORD);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs maximum bids and buy now against simulated nodes. The maximum of 735.19 is never beaten, so it stays secret. */
-@Tag("full")
+@Tag("ci")
 class MaximumCommandsTest {
     private static final Pattern SECRET = Pattern.compile("maximumCents|\\b735\\.?19\\b");
     private static final String LOTS = "lot,title,start price,step,Buy it now\n1,Sofa,100,10,\n2,Kite,8,1,30\n";

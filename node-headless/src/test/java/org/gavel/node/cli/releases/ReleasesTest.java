@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks that today's build gives programs everything that each release gave them. */
-@Tag("full")
+@Tag("ci")
 class ReleasesTest {
     private static final Path RECORDINGS = Path.of("src/test/resources/org/gavel/node/cli/releases");
 

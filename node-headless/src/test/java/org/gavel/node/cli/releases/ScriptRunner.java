@@ -32,6 +32,7 @@ import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.node.web.WebCluster;
 import org.gavel.protocol.web.Computer;
+import org.gavel.testing.Eventually;
 
 /** Performs the steps of one script, in a folder and a loopback cluster of its own. */
 abstract class ScriptRunner {
@@ -76,7 +77,7 @@ abstract class ScriptRunner {
     /** Returns the step's output for programs. */
     List<String> perform(Step step) throws Exception {
         List<String> lines = new ArrayList<>();
-        WebCluster.until(step.title(), () -> {
+        Eventually.USUALLY.holds(step.title(), () -> {
             lines.clear();
             lines.addAll(attempt(step));
             return step.lines(Detail.UNTIL).stream()
@@ -136,7 +137,7 @@ abstract class ScriptRunner {
     }
 
     private List<String> awaitReady(Running node, boolean web) throws Exception {
-        WebCluster.until(
+        Eventually.USUALLY.holds(
                 "the node is ready",
                 () -> node.out().size() >= (web ? 2 : 1) || node.exitCode().isDone());
         Matcher url = find("web url=(\\S+)", node.out());

@@ -69,7 +69,7 @@ class BreakRuleCommandTest {
                 .anyMatch(line -> line.contains(RecordingLines.LOST_MARK + "\""));
     }
 
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldShowTheSameScenarioWithTheRuleKept() {
         assertThat(program.run("break-rule", "commit-at-one", "--seed", "2", "--keep"))

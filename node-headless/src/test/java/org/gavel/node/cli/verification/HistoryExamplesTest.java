@@ -49,7 +49,7 @@ class HistoryExamplesTest {
         }
     }
 
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldCheckTheExampleInJava() throws Exception {
         // The example is compiled once, because 'java Auction.java' would compile it at each start.

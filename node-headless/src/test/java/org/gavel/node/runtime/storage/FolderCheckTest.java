@@ -169,7 +169,7 @@ class FolderCheckTest {
         assertThat(notices.isEmpty()).isEqualTo(kind == null);
     }
 
-    @Tag("full")
+    @Tag("ci")
     @ParameterizedTest(name = "{0} {1}, moved: {2}")
     @CsvSource({
         "NODE_JSON,EMPTY,false",

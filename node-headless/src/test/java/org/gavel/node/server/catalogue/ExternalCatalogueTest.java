@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A simulated cluster whose database fails at chosen moments. */
-@Tag("full")
+@Tag("ci")
 class ExternalCatalogueTest {
     private static final long AUCTION_MS = 4_000;
     private static final ItemClaim RIVAL = new ItemClaim("vase", "rival", "vase-9", "1");

@@ -47,7 +47,7 @@ class OwnedNamesOfRingTest {
     }
 
     /** A user who arrives after the limit is reached can still bid, and no existing name loses its owner. */
-    @Tag("full")
+    @Tag("ci")
     @Test
     void shouldAdmitUsersWithoutRecordingTheirNamesAtTheLimit() {
         for (int i = 0; i <= OwnedNames.NAMES_MAX; i++) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("full")
+@Tag("ci")
 class LabHistoryTest {
     private final List<String> notes = new ArrayList<>();
     private final List<String> complaints = new ArrayList<>();

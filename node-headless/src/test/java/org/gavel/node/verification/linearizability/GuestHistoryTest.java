@@ -37,6 +37,7 @@ import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -208,7 +209,7 @@ class GuestHistoryTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("ci")
     void shouldCheckBidsThatPhonesMadeOverHttp() throws Exception {
         try (WebCluster cluster = new WebCluster(WebCluster.NODES_FOR_ONE_SALE, 2)) {
             RecordedHouse clerk = new RecordedHouse(cluster.clerk(), CLERK, recorder, () -> {});
@@ -236,14 +237,14 @@ class GuestHistoryTest {
                 GuestHistory.Bid bid = history.begin(saleId, lot, guest, kind, cents);
                 for (int node = 0; node < 2; node++) {
                     Phone attempt = phone.at(cluster.node(node).url());
-                    WebCluster.until("the bid is judged", () -> {
+                    Eventually.USUALLY.holds("the bid is judged", () -> {
                         Phone.Answer response = attempt.bid(saleId, lot, field, cents);
                         return bid.response(response.status(), response.json());
                     });
                 }
             }
             await(clerk.say(saleId, SaleWord.closeLots("")));
-            WebCluster.until(
+            Eventually.USUALLY.holds(
                     "the sale ends", () -> await(clerk.sale(saleId)).state().equals("finished"));
             history.results(await(clerk.sale(saleId)), CLERK);
         }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The search by itself: right histories pass, whatever the overlap; long ones in seconds; what cannot be decided is no 'ok'. */
-@Tag("full")
+@Tag("ci")
 class LinearizabilityTest {
     private static final Uid A = new Uid(0xA);
     private static final Uid B = new Uid(0xB);

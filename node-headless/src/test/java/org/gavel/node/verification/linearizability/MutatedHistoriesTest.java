@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Histories that are wrong in exactly one place: each must be found. */
-@Tag("full")
+@Tag("ci")
 class MutatedHistoriesTest {
     private static final int SEEDS = 30;
     private static final int OPERATIONS = 120;

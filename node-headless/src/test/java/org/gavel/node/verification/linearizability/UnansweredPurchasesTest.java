@@ -31,7 +31,7 @@ class UnansweredPurchasesTest {
      */
     @ParameterizedTest
     @CsvSource({"2, OK", "9, VIOLATION"})
-    @Tag("full")
+    @Tag("ci")
     void shouldDecideWhicheverOfThemTookEffect(int tookEffect, AuctionVerdict.Verdict expected) throws Exception {
         lines.add("{'type':'terms','auction':'fair-1','way':'silent','rules':11}");
         invoke("clerk", "lots", "fair-1", ",'lots':[{'lot':'1','startPriceCents':0,'fixedPriceCents':500}]");

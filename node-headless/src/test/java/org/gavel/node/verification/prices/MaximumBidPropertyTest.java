@@ -34,7 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Plays seeded bidding against the production rules, and compares them with an {@link OfferList} after every step. */
-@Tag("full")
+@Tag("ci")
 class MaximumBidPropertyTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(300, 3_000));
     private static final long SEEDS_PER_MISTAKE = 300;

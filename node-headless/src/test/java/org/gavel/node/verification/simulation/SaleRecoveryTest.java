@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An operator continues an auction whose quorum is lost permanently from the best replica that is left. */
-@Tag("full")
+@Tag("ci")
 class SaleRecoveryTest {
     private static final int SMALL_DATAGRAM_BYTES = 300;
     private static final long NOTICED_MS = 15_000;

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The campaign at the size that fits into a build: short runs, many seeds, all faults. By hand it is {@code simulate}. */
-@Tag("full")
+@Tag("ci")
 class SimulationSeedsTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(30, 300));
     private static final long SALE_SEEDS = Math.max(10, SEEDS / 15);

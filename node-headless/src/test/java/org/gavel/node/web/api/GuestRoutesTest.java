@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import org.gavel.node.web.EventStream;
 import org.gavel.node.web.Phone;
-import org.gavel.node.web.WebCluster;
 import org.gavel.node.web.http.Limits;
 import org.gavel.node.web.view.EventView;
 import org.gavel.node.web.view.GuestOffer;
 import org.gavel.node.web.view.LotVersions;
 import org.gavel.protocol.auction.BidKind;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +33,7 @@ class GuestRoutesTest {
     /** Repeats a request until it is limited, and returns the problem. */
     private static String untilLimited(Callable<Phone.Answer> request) throws Exception {
         Phone.Answer[] last = new Phone.Answer[1];
-        WebCluster.until("the limit is reached", () -> {
+        Eventually.USUALLY.holds("the limit is reached", () -> {
             last[0] = request.call();
             return last[0].status() == 429;
         });
@@ -153,7 +153,7 @@ class GuestRoutesTest {
             assertThat(server.guest.get(API + "/events").problem()).isEqualTo("429 too-many-streams");
             closed.close();
 
-            WebCluster.until("another stream is accepted", () -> {
+            Eventually.USUALLY.holds("another stream is accepted", () -> {
                 server.model.raise(0, "1", 20_00);
                 return server.guest.status(API + "/events") == 200;
             });
@@ -179,7 +179,7 @@ class GuestRoutesTest {
             server.model.setEvent(
                     new EventView("second", true, List.of(), List.of(), Set.of(), EventView.Welcome.PLAIN));
 
-            WebCluster.until("the stream ends with a valid gzip trailer", () -> stream.next() == null);
+            Eventually.USUALLY.holds("the stream ends with a valid gzip trailer", () -> stream.next() == null);
         }
     }
 }

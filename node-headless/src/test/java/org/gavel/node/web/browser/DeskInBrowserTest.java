@@ -7,13 +7,13 @@ import java.util.List;
 import java.util.Locale;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.web.Phone;
-import org.gavel.node.web.WebCluster;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.web.ContactRequest;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +28,7 @@ class DeskInBrowserTest extends SharedSale {
         await(desk().setCheckInClosed(false));
         await(desk().changeEvent(EventChange.SetField.contactRequest(ContactRequest.NONE)));
         Phone east = venue.cluster.phone(0);
-        WebCluster.until(
+        Eventually.USUALLY.holds(
                 "check-in is as before",
                 () -> east.get(Phone.API + "/event").text().contains("\"none\",\"checkInClosed\":false"));
     }

@@ -10,6 +10,7 @@ import org.gavel.node.web.WebCluster;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -50,7 +51,7 @@ class FailuresInBrowserTest extends SharedSale {
     void shouldCountABidOnceWhenItsNodeStopsBetweenTheCommitAndTheAnswer() throws Exception {
         WebCluster.Node node = venue.cluster.add(true);
         Phone direct = new Phone(node.url());
-        WebCluster.until("the new node knows the sale", () -> direct.status(API + "/sales/" + sale) == 200);
+        Eventually.USUALLY.holds("the new node knows the sale", () -> direct.status(API + "/sales/" + sale) == 200);
         venue.east.reset(node.url());
         arriveThroughEast("Ben");
         venue.east.dropAnswersToBids();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the spellings of names and categories, and sellers who are listed by paddle, on a phone. */
-@Tag("full")
+@Tag("ci")
 class NamesInBrowserTest {
     private static final Path EXAMPLES =
             Path.of("../shared-protocol/src/test/resources/org/gavel/protocol/text/names.json");

@@ -15,7 +15,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.gavel.node.web.WebCluster;
+import org.gavel.testing.Eventually;
 import org.openqa.selenium.ImmutableCapabilities;
 import org.openqa.selenium.remote.RemoteWebDriver;
 
@@ -77,7 +77,7 @@ final class OtherBrowser implements AutoCloseable {
             case WEBKIT -> server.environment().put("DISPLAY", ":" + startDisplay(engine));
         }
         processes.push(server.start());
-        WebCluster.until("the WebDriver server listens", () -> isListening(port));
+        Eventually.USUALLY.holds("the WebDriver server listens", () -> isListening(port));
         driver = new RemoteWebDriver(
                 URI.create("http://127.0.0.1:" + port).toURL(), new ImmutableCapabilities(capabilities), false);
         return driver;

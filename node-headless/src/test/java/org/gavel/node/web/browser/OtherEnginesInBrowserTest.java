@@ -11,6 +11,7 @@ import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,7 +60,7 @@ class OtherEnginesInBrowserTest {
     private WebElement shown(String id, String text) throws Exception {
         WebElement element = page.findElement(By.id(id));
         try {
-            WebCluster.until(
+            Eventually.USUALLY.holds(
                     id + " shows '" + text + "'",
                     () -> element.isDisplayed()
                             && element.getText().contains(text)

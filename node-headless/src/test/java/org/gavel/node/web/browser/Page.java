@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import org.gavel.node.web.WebCluster;
+import org.gavel.testing.Eventually;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.remote.RemoteWebDriver;
@@ -211,7 +211,7 @@ final class Page {
     /** Waits for a condition, and describes the page if it does not come true. */
     void until(String what, Callable<Boolean> condition) throws Exception {
         try {
-            WebCluster.until(what, condition);
+            Eventually.USUALLY.holds(what, condition);
         } catch (AssertionError timeout) {
             throw new AssertionError(
                     "Gave up waiting until " + what + ".\nAddress: " + address() + "\nText: " + text() + "\nAnnounced: "

@@ -2,7 +2,6 @@ package org.gavel.node.web.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.node.web.WebCluster.await;
-import static org.gavel.node.web.WebCluster.until;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -30,6 +29,7 @@ import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.web.ContactRequest;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
+import org.gavel.testing.Eventually;
 
 /** Leads one guest through an evening on a real cluster, and stops at every state of the page. */
 final class PageTour {
@@ -371,7 +371,7 @@ final class PageTour {
     }
 
     private void awaitIdleNodes() throws Exception {
-        until(
+        Eventually.USUALLY.holds(
                 "three nodes are idle",
                 () -> await(clerk.status()).nodes().stream()
                                 .filter(node -> node.role().equals("idle"))
@@ -380,7 +380,7 @@ final class PageTour {
     }
 
     private void finishSale() throws Exception {
-        until("the sale has finished", () -> {
+        Eventually.USUALLY.holds("the sale has finished", () -> {
             // The command fails while a lot is closing, and after the sale has ended.
             await(clerk.say(sale, SaleWord.end()).exceptionally(over -> null));
             return rival.get(Phone.API + "/sales/" + sale).text().contains("\"state\":\"finished\"");

@@ -2,7 +2,6 @@ package org.gavel.node.web.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.node.web.Phone.API;
-import static org.gavel.node.web.WebCluster.until;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -18,6 +17,7 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,7 +29,7 @@ import org.junit.jupiter.api.TestInstance;
  * Lets the tests of a class share a cluster, a sale and a browser. Each test gets a fresh phone and a lot of its own,
  * which starts at €10, rises by €1 and can be bought for €500. It fails if the browser's console shows an error.
  */
-@Tag("full")
+@Tag("ci")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class SharedSale {
     Venue venue;
@@ -81,7 +81,7 @@ abstract class SharedSale {
         venue.cluster.command(
                 sale, SaleWord.lots(List.of(new SaleLot(lot, title, description, 10_00, 1_00, 0, seller, "", 500_00))));
         for (Phone phone : List.of(venue.cluster.phone(0), rival)) {
-            until("the web nodes know the lot", () -> phone.status(bidsPath()) == 200);
+            Eventually.USUALLY.holds("the web nodes know the lot", () -> phone.status(bidsPath()) == 200);
         }
     }
 
@@ -89,7 +89,7 @@ abstract class SharedSale {
     void setLanguage(String tag) throws Exception {
         WebCluster.await(venue.cluster.clerk().changeEvent(new EventChange.SetField(EventField.LANGUAGE, tag)));
         for (Phone phone : List.of(venue.cluster.phone(0), rival)) {
-            until("the web nodes know the language", () -> phone.get(API + "/event")
+            Eventually.USUALLY.holds("the web nodes know the language", () -> phone.get(API + "/event")
                     .ok()
                     .get("language")
                     .getAsString()
@@ -118,7 +118,7 @@ abstract class SharedSale {
     /** Asserts the lot's bids, once the web node has caught up with all that the auctioneer has accepted. */
     void assertBids(String... expected) throws Exception {
         long seq = venue.cluster.command(sale, SaleWord.moveEnd("A", 1_000)).seq();
-        until(
+        Eventually.USUALLY.holds(
                 "the web node has caught up",
                 () -> rival.get(API + "/sales/" + sale).ok().get("seq").getAsLong() >= seq);
         assertThat(bids()).containsExactly(expected);

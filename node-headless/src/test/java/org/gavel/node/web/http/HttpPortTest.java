@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.GZIPInputStream;
 import org.gavel.node.web.WebCluster;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -160,7 +161,8 @@ class HttpPortTest {
     void shouldLimitRequests() throws Exception {
         serve(100, 2, NEVER_MS, NEVER_MS);
 
-        WebCluster.until("a request is refused", () -> exchange(GET + LAST).contains("too-many-requests"));
+        Eventually.USUALLY.holds(
+                "a request is refused", () -> exchange(GET + LAST).contains("too-many-requests"));
     }
 
     @Test
@@ -168,11 +170,12 @@ class HttpPortTest {
         serve(1, 10_000, NEVER_MS, NEVER_MS);
         Socket first = send("GET /events HTTP/1.1\r\nHost: hall\r\n\r\n");
         EventSink sink = WebCluster.await(stream);
-        WebCluster.until("the stream is open", sink::isReady);
+        Eventually.USUALLY.holds("the stream is open", sink::isReady);
 
         assertProblem(GET + "\r\n", 429, "too-many-connections");
         sink.close();
-        WebCluster.until("a connection is accepted", () -> exchange(GET + LAST).endsWith(TEXT));
+        Eventually.USUALLY.holds(
+                "a connection is accepted", () -> exchange(GET + LAST).endsWith(TEXT));
         assertThat(first.getInputStream().readAllBytes()).asString().startsWith("HTTP/1.1 200");
     }
 
@@ -181,7 +184,7 @@ class HttpPortTest {
         serve(100, 100, SOON_MS, NEVER_MS);
         for (String earlier : List.of("", GET + "\r\n")) {
             Socket socket = send(earlier + GET + "Note: ");
-            WebCluster.until("the connection is closed", () -> {
+            Eventually.USUALLY.holds("the connection is closed", () -> {
                 try {
                     socket.getOutputStream().write('x');
                     return false;
@@ -197,7 +200,7 @@ class HttpPortTest {
         serve(100, 10_000, SOON_MS, NEVER_MS);
 
         // On a busy machine, the connection may be closed before even its head is read.
-        WebCluster.until("the answer is 408", () -> {
+        Eventually.USUALLY.holds("the answer is 408", () -> {
             try {
                 return exchange(POST + "Content-Length: 5\r\n\r\n01").contains("too-slow");
             } catch (SocketException closed) {
@@ -213,7 +216,7 @@ class HttpPortTest {
         EventSink sink = WebCluster.await(stream);
         Event event = new Event("sale", null, TEXT.repeat(40));
 
-        WebCluster.until("the stream is closed", () -> {
+        Eventually.USUALLY.holds("the stream is closed", () -> {
             if (sink.isReady()) {
                 sink.send(event);
             }

@@ -8,12 +8,13 @@ import org.gavel.node.catalogue.pictures.PicturePublisher;
 import org.gavel.node.catalogue.pictures.PictureReport;
 import org.gavel.node.catalogue.pictures.TestPictures;
 import org.gavel.node.web.WebCluster;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs whole nodes, to show that they copy pictures without being asked. */
-@Tag("full")
+@Tag("ci")
 class LateWebNodeTest {
     @Test
     void shouldServeAPictureAfterTheOnlyNodeThatReceivedItHasStopped(@TempDir Path folder) throws Exception {
@@ -25,7 +26,7 @@ class LateWebNodeTest {
             String id = report.pictures().get("1");
 
             String late = cluster.add(true).url();
-            WebCluster.until(
+            Eventually.USUALLY.holds(
                     "the late node has the picture",
                     () -> new PictureClient().download(late, id).isPresent());
             cluster.node(0).stop();

@@ -27,6 +27,7 @@ import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -142,7 +143,7 @@ class LedgerEntryMeasurement {
             for (int lot = 1; lot <= lots - OPEN_LOTS; lot++) {
                 cluster.command(saleId, SaleWord.closeLots("" + lot));
             }
-            WebCluster.until("the lots are sold", () -> {
+            Eventually.USUALLY.holds("the lots are sold", () -> {
                 Ledger now = await(desk.ledger());
                 return now.bills().size() == lots - OPEN_LOTS
                         && (OPEN_LOTS > 0 || now.sale(saleId).finished());
@@ -163,7 +164,8 @@ class LedgerEntryMeasurement {
         private void bidFromPhones(int phones) throws Exception {
             WebCluster.Node node = cluster.add(true);
             Phone stranger = new Phone(node.url());
-            WebCluster.until("the page is served", () -> stranger.status(Phone.API + "/sales/" + saleId) == 200);
+            Eventually.USUALLY.holds(
+                    "the page is served", () -> stranger.status(Phone.API + "/sales/" + saleId) == 200);
             NewTokens tokens = new NewTokens();
             for (int phone = 1; phone <= phones; phone++) {
                 String token = tokens.get();

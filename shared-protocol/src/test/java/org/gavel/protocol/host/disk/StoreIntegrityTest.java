@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -249,8 +249,6 @@ class StoreIntegrityTest {
     }
 
     private static void awaitGone(Path file) {
-        while (Files.exists(file) && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(1_000_000);
-        }
+        Eventually.USUALLY.holds(file + " is deleted", () -> !Files.exists(file));
     }
 }

@@ -33,8 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Plays each built-in lesson once for every possible prediction, and compares its statements with what happened in the
  * nodes. {@code -Dgavel.seeds=100} plays each lesson 100 times.
  */
-@Tag("full")
-@Tag("long")
+@Tag("ci")
 class LessonsTest {
     /** The true answer for each kind of question. A new question needs a new entry. */
     private static final Map<Pattern, ToLongFunction<GroundTruth>> TRUE_ANSWERS = Map.of(

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every interleaving of small replicated groups, and what the same search says of rules broken on purpose (docs/internals/model-checking.md). */
-@Tag("full")
+@Tag("ci")
 class GroupWorldTest {
     private static final Search.Limits WHOLE = new Search.Limits(3_000_000, 10_000, Double.POSITIVE_INFINITY);
 

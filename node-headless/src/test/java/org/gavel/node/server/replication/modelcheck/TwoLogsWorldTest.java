@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Model checks the start of an auction across the ring's log and its own. {@link TwoLogsCampaign} covers configuration
  * changes (docs/internals/model-checking.md).
  */
-@Tag("full")
+@Tag("ci")
 class TwoLogsWorldTest {
     private static final Search.Limits WHOLE = new Search.Limits(5_000_000, 10_000, 120);
 

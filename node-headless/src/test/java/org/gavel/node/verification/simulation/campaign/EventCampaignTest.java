@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs seeds of {@code simulate --mode events}. Every third one is secured. */
-@Tag("full")
+@Tag("ci")
 class EventCampaignTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(7, 40));
 
@@ -66,7 +66,7 @@ class EventCampaignTest {
      * again before its node has received the ring's log. In the third, a computer is removed while it still asks to
      * join.
      */
-    @Tag("full")
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(longs = {124_000_590, 126_000_238, 126_000_335})
     void shouldSurviveFaultsAtAwkwardMoments(long seed) {

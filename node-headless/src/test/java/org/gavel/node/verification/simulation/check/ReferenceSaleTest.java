@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Feeds the same valid and invalid commands to the production code and the reference model. They must agree on every
  * outcome and on the state after it.
  */
-@Tag("full")
+@Tag("ci")
 class ReferenceSaleTest {
     private static final int SALES = Integer.getInteger("gavel.sales", 40);
     private static final int COMMANDS = 250;

@@ -39,7 +39,7 @@ class ClassOnWifiTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("ci")
     void shouldNotLetAWaitingBidderOverloadAStarvedClass() {
         List<Score> scores = Scoreboard.play(Incident.MANAGER_KILLED, Conditions.starved(30), FIRST_SEED, SEEDS);
 
@@ -48,7 +48,7 @@ class ClassOnWifiTest {
     }
 
     @Test
-    @Tag("full")
+    @Tag("ci")
     void shouldNotSendMoreTheLongerThereIsNoManager() {
         World world = settledClass(Conditions.onWifi(30, 20));
         world.manager().powerOff();

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Upgrades events that have four nodes on each computer. {@code EarlierDataFolderTest} has real logs of such events.
  */
-@Tag("full")
+@Tag("ci")
 class EventUpgradeTest {
     private static void stopForUpgrade(Evening evening) {
         evening.venue.computers(SimulatedComputer::isOn).forEach(SimulatedComputer::cutPower);

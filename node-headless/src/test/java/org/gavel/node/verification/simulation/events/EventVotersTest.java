@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Constructs the situations in which an event must work because most of its computers can talk. */
-@Tag("full")
+@Tag("ci")
 class EventVotersTest {
     private static final long RESUME_MS = 5_000;
 

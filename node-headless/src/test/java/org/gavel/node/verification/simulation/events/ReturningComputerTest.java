@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks when a computer that has been away gives its logs up, and that it keeps what only it has. */
-@Tag("full")
+@Tag("ci")
 class ReturningComputerTest {
     private static SimulatedComputer manager(Evening evening) {
         return evening.desks.stream()
