@@ -5,9 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Records a released jar. The arguments are the jar, and then the release's folder or single files in it. */
+/** Records a released jar. The arguments are the jar, and then the folders or files to record into. */
 public final class Recorder extends ScriptRunner {
     private final Launcher processes;
 
@@ -29,10 +33,28 @@ public final class Recorder extends ScriptRunner {
 
     private static List<String> record(Path jar, Path file) throws Exception {
         return switch (file.getFileName().toString()) {
-            case Declarations.OPTIONS -> Declarations.options(Declarations.loader(jar));
-            case Declarations.SIGNATURES -> Declarations.clientSignatures(Declarations.loader(jar));
+            case Declarations.OPTIONS ->
+                union(Files.readAllLines(file), Declarations.options(Declarations.loader(jar)));
+            case Declarations.SIGNATURES ->
+                union(Files.readAllLines(file), Declarations.clientSignatures(Declarations.loader(jar)));
             default -> recordScript(jar, file);
         };
+    }
+
+    /** Merges two lists of headings with indented members, because one file holds what any release has declared. */
+    private static List<String> union(List<String> earlier, List<String> added) {
+        Map<String, Set<String>> members = new TreeMap<>();
+        Set<String> current = null;
+        for (String line : Stream.concat(earlier.stream(), added.stream()).toList()) {
+            if (line.startsWith(" ")) {
+                current.add(line);
+            } else {
+                current = members.computeIfAbsent(line, heading -> new TreeSet<>());
+            }
+        }
+        return members.entrySet().stream()
+                .flatMap(one -> Stream.concat(Stream.of(one.getKey()), one.getValue().stream()))
+                .toList();
     }
 
     private static List<String> recordScript(Path jar, Path file) throws Exception {

@@ -24,12 +24,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ReleasesTest {
     private static final Path RECORDINGS = Path.of("src/test/resources/org/gavel/node/cli/releases");
 
-    static List<Path> releases() throws IOException {
-        try (Stream<Path> folders = Files.list(RECORDINGS)) {
-            return folders.map(RECORDINGS::relativize).sorted().toList();
-        }
-    }
-
     static List<Path> scripts() throws IOException {
         try (Stream<Path> files = Files.walk(RECORDINGS)) {
             return files.filter(Files::isRegularFile)
@@ -81,23 +75,21 @@ class ReleasesTest {
         return breaks;
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void shouldKeepEveryOption(Path release) throws Exception {
+    @Test
+    void shouldKeepEveryOption() throws Exception {
         List<String> today = withHeadings(Declarations.options(getClass().getClassLoader()));
 
-        assertThat(recorded(release, Declarations.OPTIONS))
+        assertThat(recorded(Declarations.OPTIONS))
                 .contains("gavel-node sell: --into")
                 .filteredOn(option -> !today.contains(option))
                 .isEmpty();
     }
 
-    @ParameterizedTest
-    @MethodSource("releases")
-    void shouldKeepEverySignatureOfTheJavaClient(Path release) throws Exception {
+    @Test
+    void shouldKeepEverySignatureOfTheJavaClient() throws Exception {
         Map<String, List<String>> today = new HashMap<>();
 
-        assertThat(recorded(release, Declarations.SIGNATURES))
+        assertThat(recorded(Declarations.SIGNATURES))
                 .contains("org.gavel.protocol.client.BidResult: boolean accepted()")
                 .filteredOn(signature -> !exists(signature.split(": "), today))
                 .isEmpty();
@@ -132,8 +124,8 @@ class ReleasesTest {
         }
     }
 
-    private static List<String> recorded(Path release, String file) throws IOException {
-        return withHeadings(Files.readAllLines(RECORDINGS.resolve(release).resolve(file)));
+    private static List<String> recorded(String file) throws IOException {
+        return withHeadings(Files.readAllLines(RECORDINGS.resolve(file)));
     }
 
     private static List<String> withHeadings(List<String> lines) {
