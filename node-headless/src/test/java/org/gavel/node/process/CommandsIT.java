@@ -99,7 +99,8 @@ class CommandsIT {
         ProcessCluster.Ended explained = cluster.run(home, "explain", "ring", "--events");
 
         assertThat(explained.exitCode()).as(explained.err()).isZero();
-        assertThat(explained.out()).contains("is the first manager").contains("own token returned");
+        // On a slow start, the first node finds no other, and sends no token.
+        assertThat(explained.out()).contains("is the first manager").containsAnyOf("own token returned", "only candidate");
         assertThat(explained.err()).as("all nodes told").isEmpty();
     }
 
