@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.auctions;
 
 import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Badge;
 import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.screens.bidform.ItemView;
@@ -14,6 +15,7 @@ import org.gavel.desktop.screens.sale.SaleNotification;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.UnconfirmedBids;
 import org.gavel.protocol.monitor.AccountWords;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.text.PlainText;
@@ -196,9 +198,28 @@ final class AuctionViews {
 
     /** Explains a delay in a bidder's terms. The protocol's own notice appears beside the auction's state. */
     static String delayMessage(BoardEntry entry, ClusterView view) {
-        String unconfirmed =
-                PlainText.line(entry.info().unconfirmedSentence(entry.sale().userId()));
-        return (unconfirmed + " " + causeOfDelay(entry, view)).strip();
+        return (PlainText.line(unconfirmed(entry, view)) + " " + causeOfDelay(entry, view)).strip();
+    }
+
+    /** After a power cut, the app may have been told of more committed bids than the surviving replicas know. */
+    private static String unconfirmed(BoardEntry entry, ClusterView view) {
+        AuctionInfo info = entry.info();
+        UnconfirmedBids stored = info.copies() == null ? null : info.copies().unconfirmed();
+        long shown = Math.max(entry.row().bids(), info.bids());
+        if (stored == null || info.bids() + stored.bids() <= shown) {
+            return "";
+        }
+        String currency = stored.currency().isEmpty()
+                ? MoneyFormat.of(view, info.auctionId()).currency()
+                : stored.currency();
+        return new UnconfirmedBids(
+                        info.bids() + stored.bids() - shown,
+                        stored.amountCents(),
+                        stored.bidder(),
+                        stored.bidderId(),
+                        stored.lot(),
+                        currency)
+                .sentence(shown, entry.sale().userId());
     }
 
     private static String causeOfDelay(BoardEntry entry, ClusterView view) {

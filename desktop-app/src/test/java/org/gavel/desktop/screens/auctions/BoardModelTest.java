@@ -1,6 +1,5 @@
 package org.gavel.desktop.screens.auctions;
 
-import org.gavel.protocol.client.UnconfirmedBids;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.LinkedHashMap;
@@ -16,6 +15,7 @@ import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.client.UnconfirmedBids;
 import org.junit.jupiter.api.Test;
 
 class BoardModelTest {
@@ -352,6 +352,20 @@ class BoardModelTest {
         assertThat(row().priceCents()).isEqualTo(19_000);
         assertThat(AuctionViews.delayMessage(model.entry("lamp-1"), Auctions.view(5_000, Auctions.market(4_000, paused))))
             .startsWith("1 more bid is stored but not confirmed: €200 by you. Your bid waits for a quorum.");
+    }
+
+    @Test
+    void shouldNotCallABidUnconfirmedOfWhichTheAppWasToldBeforeAPowerCut() {
+        tick(1_000);
+        listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 3, 1_000, Auctions.ME, "mika", 5_000));
+        tick(2_000);
+        long bids = row().bids();
+        AuctionInfo paused = new AuctionInfo("lamp-1", 2, "lamp", "Banker's lamp", "paused", null, List.of(), 4_000, null, bids - 1, 60_000, "lamp-1 is paused",
+            new AuctionInfo.Copies(1, 3, List.of("birch", "coral"), false, new UnconfirmedBids(1, 5_000L, "mika", Auctions.ME, null, "")));
+        model.tick(Auctions.view(5_000, Auctions.market(4_000, paused)));
+
+        assertThat(row().priceCents()).isEqualTo(5_000);
+        assertThat(AuctionViews.delayMessage(model.entry("lamp-1"), Auctions.view(5_000, Auctions.market(4_000, paused)))).doesNotContain("not confirmed");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package org.gavel.node.cli.admin;
 
-import org.gavel.protocol.identity.Uid;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.QuorumWarning;
 import org.gavel.node.cli.output.CliException;
@@ -10,6 +9,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.tools.demo.Ink;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;

@@ -23,6 +23,7 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.ledger.SecondChances;
 import org.gavel.protocol.text.AmountNotation;
 import org.gavel.protocol.text.PlainText;
 import picocli.CommandLine.Command;
@@ -173,7 +174,10 @@ public final class CorrectCommand extends EntryCommand {
     private Change toNextBidder(AuctionHouse house, Ledger ledger, ResultRow row) {
         Optional<NextBidder> next =
                 await(nextBidder ? NextBidder.find(house, ledger, row) : NextBidder.runnerUp(house, ledger, row));
-        if (next.isEmpty() && (row.runnerUp() != null || row.isCorrected())) {
+        if (next.isEmpty()
+                && (row.runnerUp() != null
+                        || row.isCorrected()
+                        || SecondChances.of(ledger, row, List.of()).isTaken())) {
             throw new CliException(ExitCode.REFUSED, NextBidder.NONE_LEFT);
         }
         next.filter(one -> one.isBuyer(ledger, row))

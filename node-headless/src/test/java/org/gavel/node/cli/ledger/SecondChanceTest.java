@@ -281,4 +281,24 @@ class SecondChanceTest {
 
         assertThat(desk.run("results")).contains("paddle 42").doesNotContain("paddle 47");
     }
+
+    @Test
+    void shouldSayThatNobodyIsLeftAfterTheOnlyOtherBidderGotASecondChance() throws IOException {
+        closeAfter("12 100");
+        enterPaper("1 13 130");
+        assertSells("--runner-up", "12 for 100");
+
+        assertNobodyIsLeft();
+    }
+
+    @Test
+    void shouldSayThatNobodyIsLeftForAPassedLot() {
+        desk.run("clerk fair-1 #3 41 40");
+        desk.run("clerk fair-1 #3 42 70");
+        desk.run("clerk fair-1 close all");
+        desk.run("correct fair-1/3 --paddle 42 --price 70");
+        desk.run("correct fair-1/3 --runner-up");
+
+        assertThat(desk.run(4, "correct fair-1/3 --next-bidder")).contains(NextBidder.NONE_LEFT);
+    }
 }

@@ -1,8 +1,8 @@
 package org.gavel.protocol.client.session;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ObjLongConsumer;
 import org.gavel.protocol.auction.AuctionCommand;
