@@ -135,6 +135,25 @@ class WebHistoryTest {
         evening.await(web.bid(guest, SALE, "1", new GuestOffer(BidKind.MAXIMUM, cents, 1), "max-" + cents));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"undo", "remove-bids", "reoffer"})
+    void shouldForgetTheLotOfAGuestWhoseOnlyMaximumIsGone(String command) {
+        evening.bid(web, ben, "1", 10_00, "a");
+        setMaximum(anna, 80_00);
+        switch (command) {
+            case "undo" -> evening.say(SaleWord.undo("1", ""));
+            case "remove-bids" -> evening.say(SaleWord.removeBids(anna.paddle(), ""));
+            default -> {
+                evening.say(SaleWord.closeLots("1"));
+                cluster.run(500);
+                evening.say(SaleWord.reoffer("1", ""));
+            }
+        }
+        cluster.run(500);
+
+        assertThat(web.account(anna).lots()).isEmpty();
+    }
+
     @Test
     void shouldShowAStruckBidThatRevealsAMaximumOnlyToItsGuest() {
         setMaximum(anna, 220_00);

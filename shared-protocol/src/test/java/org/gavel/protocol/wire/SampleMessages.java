@@ -41,7 +41,7 @@ final class SampleMessages {
     }
 
     private Object value(Class<?> type, Type generic) {
-        if (type == long.class) {
+        if (type == long.class || type == Long.class) {
             return random.nextBoolean() ? LONGS[random.nextInt(LONGS.length)] : random.nextLong();
         }
         if (type == int.class) {

@@ -32,6 +32,12 @@ final class HistoryBidders {
 
         /** The lots that have their own, later reading. */
         private final Set<String> superseded = new HashSet<>();
+        /** The lots on which a clerk may have struck bids. Those that a maximum had placed are no longer shown. */
+        private final Set<String> corrected = new HashSet<>();
+        /** The lots with purchases, which the ledger may move to a guest who has no line. */
+        private final Set<String> bought = new HashSet<>();
+        /** Whether no line is missing, so that a bidder without a line has no bid. */
+        private boolean isWhole = true;
 
         void note(String lot, Uid bidder, boolean stands) {
             bidders.computeIfAbsent(lot, any -> new LinkedHashMap<>()).merge(bidder, stands, Boolean::logicalOr);
@@ -101,11 +107,18 @@ final class HistoryBidders {
     private CompletableFuture<Boolean> read(HistoryQuery query, Reading reading) {
         return client.histories().page(query).thenCompose(page -> {
             for (HistoryLine line : page.lines()) {
-                if (line.kind() == HistoryLine.Kind.BID) {
-                    String lot = line.lot().isEmpty() ? AuctionRelay.ONLY_LOT : line.lot();
-                    reading.note(lot, line.bidder().id(), line.isStandingBid());
+                String lot = line.lot().isEmpty() ? AuctionRelay.ONLY_LOT : line.lot();
+                switch (line.kind()) {
+                    case BID -> reading.note(lot, line.bidder().id(), line.isStandingBid());
+                    case UNDO, REMOVAL, REOFFERED -> reading.corrected.add(lot);
+                    case PURCHASE -> reading.bought.add(lot);
+                    default -> {}
+                }
+                if (line.kind() == HistoryLine.Kind.REMOVAL) {
+                    reading.note(lot, line.bidder().id(), false);
                 }
             }
+            reading.isWhole &= page.dropped() == 0 && page.unrecorded() == 0;
             boolean isCurrent = page.status() != HistoryPage.Status.PROVISIONAL;
             return isCurrent && page.hasEarlier()
                     ? read(query.before(page.lines().get(0).seq()), reading)
@@ -114,6 +127,9 @@ final class HistoryBidders {
     }
 
     private void apply(Reading reading) {
+        reading.corrected.stream()
+                .filter(lot -> reading.isWhole && !reading.bought.contains(lot))
+                .forEach(lot -> ownLots.biddersOn(lot).forEach(bidder -> reading.note(lot, bidder, false)));
         reading.bidders.keySet().removeAll(reading.superseded);
         reading.bidders.forEach((lot, bidders) -> bidders.forEach((bidder, stands) -> {
             if (stands) {

@@ -43,6 +43,12 @@ final class OwnLots {
         }
     }
 
+    List<Uid> biddersOn(String lot) {
+        return maximums.keySet().stream()
+                .filter(bidder -> maximums.get(bidder).containsKey(lot))
+                .toList();
+    }
+
     boolean isEmpty() {
         return maximums.isEmpty();
     }

@@ -132,6 +132,8 @@ class DeskCommandsTest {
         assertThat(desk.run("results --totals")).startsWith("Raised 190.50 EUR");
 
         desk.run("correct fair-1/1 --void");
+        assertThat(desk.run("correct fair-1 --paper @paper.csv")).doesNotContain("entry", "wins");
+        Files.writeString(folder.resolve("paper.csv"), "1 5 90\n");
         assertThat(desk.run(ExitCode.USAGE, "correct fair-1 --paper @paper.csv"))
                 .contains("lot 1 was voided");
     }

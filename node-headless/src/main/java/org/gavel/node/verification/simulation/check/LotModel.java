@@ -273,7 +273,7 @@ final class LotModel {
         for (Row row : history.all(number(), Kind.BID)) {
             boolean stands =
                     outcome.placed.getOrDefault(row.origin, new HashMap<>()).remove(row.bidder, row.cents);
-            row.isSecret = !stands && (row.isSecret || row.isAutomatic && !row.isStruck);
+
             row.isStruck = !stands;
         }
         outcome.placed.forEach((origin, bids) -> bids.forEach(

@@ -43,8 +43,6 @@ final class ReferenceHistory {
         boolean isAutomatic;
 
         boolean isStruck;
-        /** Whether this is a struck bid of a maximum that may be in force again. */
-        boolean isSecret;
 
         private Row(Origin origin, String lot, Kind kind, Uid bidder, long cents) {
             this.origin = origin;
@@ -154,7 +152,7 @@ final class ReferenceHistory {
                 .collect(Collectors.toCollection(ArrayList::new));
         List<Row> missing = rows.stream()
                 .filter(row -> row.kind != Kind.MAXIMUM_ENDED
-                        && (!row.kind.isPrivate() && !row.isSecret || row.bidder.equals(reader)))
+                        && (!row.kind.isPrivate() && !(row.isAutomatic && row.isStruck) || row.bidder.equals(reader)))
                 .filter(row -> !surplus.remove(describe(row, reader)))
                 .filter(row -> !mayBeDropped(row))
                 .toList();
