@@ -179,7 +179,7 @@ final class BoardRows {
         if (leads) {
             return !newer ? Mine.JOINED : row.mine().isHighBidder() ? row.mine() : Mine.LEADING;
         }
-        if (!newer && (info.leaderId() == null || single.isUser(info.leaderId()))) {
+        if (!newer && info.leaderId() != null && single.isUser(info.leaderId())) {
             return hasBid || single.user().isPresent()
                     ? Mine.JOINED
                     : Mine.NOTHING; // The missing bid may be the user's.
