@@ -127,7 +127,7 @@ class DesktopArchitectureTest {
     @Test
     void shouldKeepTheSystemsClockFromModelsAndScreens() {
         String clocks = "java\\.lang\\.System\\.(nanoTime|currentTimeMillis)\\(.*|java\\.time\\.\\w+\\.(now|system\\w*|tick\\w+)\\(.*|.*\\.AppClock\\.SYSTEM";
-        noClasses().that().resideInAnyPackage(qualified("model.."), qualified("screens.."), qualified("ui..")).should()
+        noClasses().that().resideInAnyPackage(qualified("model.."), qualified("screens.."), qualified("ui.."), qualified("shell..")).should()
             .accessTargetWhere(DescribedPredicate.describe("the system's clock", access -> access.getTarget().getFullName().matches(clocks)
                 && !access.getTarget().getFullName().startsWith("java.time.ZoneId."))).check(WINDOW);
     }

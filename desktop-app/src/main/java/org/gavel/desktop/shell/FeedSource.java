@@ -3,6 +3,7 @@ package org.gavel.desktop.shell;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
@@ -48,7 +49,7 @@ public interface FeedSource {
 
     /** A whole cluster inside this window. */
     default ClusterFeed simulation(FeedSettings settings, SimulationSize size) {
-        SimulatedFeed feed = SimulatedFeed.open(Math.floorMod(System.nanoTime(), SEEDS), 0, settings.bidder(), settings.name());
+        SimulatedFeed feed = SimulatedFeed.open(ThreadLocalRandom.current().nextLong(SEEDS), 0, settings.bidder(), settings.name());
         feed.script(size::startIn);
         feed.script(RivalBidder::join);
         return feed;

@@ -167,9 +167,33 @@ class SingleAuctionBillsTest {
         addItem("jug", "£");
         sell("jug", "Cleo", 5_00);
 
-        assertThat(billOf("Ada").balanceCents()).isZero();
-        assertThat(billOf("Bo").balanceCents()).isZero();
-        assertThat(billOf("Cleo").currency()).isEqualTo("£");
+        assertThat(open()).containsExactly("Cleo 500£");
+
+        addItem("bowl", "€");
+        sell("bowl", "Bo", 200_00);
+
+        assertThat(open()).containsExactly("Bo 20000€", "Cleo 500£");
+    }
+
+    private List<String> open() {
+        return await(desk.client.ledger()).bills().stream()
+                .filter(bill -> bill.balanceCents() != 0)
+                .map(bill -> bill.guest().label() + " " + bill.balanceCents() + bill.currency())
+                .toList();
+    }
+
+    @Test
+    void shouldKeepAPartPaymentWithItsPurchasesWhenASecondCurrencySplitsTheBill() {
+        addItem("mug", "€");
+        addItem("jug", "£");
+        sell("mug", "Ada", 5_00);
+        sell("lamp", "Ada", 120_00);
+        record(it -> it.changes().pay(it.guest("Ada"), PaymentMethod.CASH, 122_00, null));
+        assertThat(billOf("Ada").payments()).extracting(Bill.Paid::cents).containsExactly(122_00L);
+
+        sell("jug", "Cleo", 5_00);
+
+        assertThat(open()).containsExactly("Ada 300€", "Cleo 500£");
     }
 
     @Test
@@ -195,7 +219,7 @@ class SingleAuctionBillsTest {
 
         setCurrency("€");
 
-        assertThat(billOf("Ada").balanceCents()).isZero();
+        assertThat(open()).isEmpty();
     }
 
     @Test

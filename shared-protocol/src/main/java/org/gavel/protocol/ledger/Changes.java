@@ -196,7 +196,7 @@ public final class Changes {
             throw new LedgerException(
                     Kind.INVALID,
                     "the event uses several currencies (" + Ledger.join(all, one -> one.isEmpty() ? "none" : one)
-                            + "); say which one you mean");
+                            + "); say which one you mean" + (all.contains("") ? ", with '' for none" : ""));
         }
         return open.size() == 1 ? open.get(0).currency() : named.isEmpty() ? "" : named.get(0);
     }

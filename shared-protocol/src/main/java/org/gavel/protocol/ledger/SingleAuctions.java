@@ -105,7 +105,7 @@ public final class SingleAuctions {
                 .toList();
     }
 
-    static long surplusCents(Ledger ledger, Guest guest, String currency) {
+    private static long surplusCents(Ledger ledger, Guest guest, String currency) {
         return ledger.bills().stream()
                 .filter(bill -> bill.guest().equals(guest))
                 .filter(bill -> Amount.currencyKey(bill.currency()).equals(Amount.currencyKey(currency)))

@@ -18,6 +18,7 @@ import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.view.SaleResults;
 import org.gavel.protocol.host.Host;
+import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.CheckedIn;
 import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.LabCurrency;
@@ -89,6 +90,9 @@ public final class LedgerReader {
     /** Is null until the first reading, because most clients never need the classes of the ledger. */
     private Ledger last;
 
+    /** Is null until the first reading, too. */
+    private LabCurrency labCurrency;
+
     private WebDirectory lastDirectory = WebDirectory.EMPTY;
     private List<CheckedIn> lastCheckedIn = List.of();
     /** Whether the last reading came with a doubt, so that waiting for a manager is unlikely to help. */
@@ -123,6 +127,11 @@ public final class LedgerReader {
             titleCopy = extend(before, page);
             return page.more() ? title() : CompletableFuture.completedFuture(Ledger.titleIn(titleCopy.entries()));
         });
+    }
+
+    /** Returns how a change that was made for the last reading is stored. */
+    Change toStore(Change change) {
+        return labCurrency == null ? change : labCurrency.toStore(change);
     }
 
     /** Reads a ledger that has at least this many entries. A deposed manager or a read-only node may have fewer. */
@@ -234,8 +243,9 @@ public final class LedgerReader {
                 parts.stream().map(Part::result).filter(Objects::nonNull).toList(),
                 entries,
                 guests);
-        LabCurrency billed = LabCurrency.applyTo(currency, recorded, results, entries, guests);
-        Ledger current = (last == null ? Ledger.EMPTY : last).updated(billed.sales(), billed.entries(), guests);
+        labCurrency = LabCurrency.of(currency, results, entries, guests);
+        Ledger current =
+                (last == null ? Ledger.EMPTY : last).updated(labCurrency.sales(), labCurrency.entries(), guests);
         List<String> gaps = new ArrayList<>(parts.stream()
                 .filter(part -> part.result() == null
                         || !current.isExcluded(part.result().saleId()))

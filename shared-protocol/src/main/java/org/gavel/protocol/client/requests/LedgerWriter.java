@@ -52,7 +52,8 @@ public final class LedgerWriter {
     public CompletableFuture<Ledger> record(List<Change> changes, String reason) {
         CompletableFuture<String> recorded = CompletableFuture.completedFuture("{}");
         for (Change change : changes) {
-            JsonObject argument = Json.object("byName", name, "reason", reason, "change", EntryJson.toJson(change));
+            JsonObject argument =
+                    Json.object("byName", name, "reason", reason, "change", EntryJson.toJson(reader.toStore(change)));
             recorded = recorded.thenCompose(previous -> calls.call(RequestKind.RECORD, argument.toString()));
         }
         CompletableFuture<Ledger> read = recorded.thenCompose(
