@@ -345,7 +345,7 @@ class BoardModelTest {
         tick(1_000);
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 3, 1_000, Auctions.ME, "mika", 5_000));
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.NOA, "noa", 19_000));
-        AuctionInfo paused = new AuctionInfo("lamp-1", 2, "lamp", "Banker's lamp", "paused", null, List.of(), 19_000, "noa", 2, 60_000, "lamp-1 is paused",
+        AuctionInfo paused = new AuctionInfo("lamp-1", 2, "lamp", "Banker's lamp", "paused", null, List.of(), 19_000, "noa", 4, 60_000, "lamp-1 is paused",
             new AuctionInfo.Copies(1, 3, List.of("birch", "coral"), false, new UnconfirmedBids(1, 20_000L, "mika", Auctions.ME, null, "€")));
         model.tick(Auctions.view(5_000, Auctions.market(4_000, paused)));
 
