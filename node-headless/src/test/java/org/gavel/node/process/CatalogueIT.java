@@ -156,7 +156,7 @@ class CatalogueIT {
             awaitWaitingResult(seller);
             Eventually.USUALLY.holds(
                     "a new manager reports the outage", () -> catalogue(seller).downSinceMs() > 0);
-            assertThat(cluster.run(folder, "status").out()).contains("(unavailable since ", "1 result is waiting");
+            assertThat(awaitOutput(cluster, "status", "1 result is waiting")).contains("(unavailable since ");
             Eventually.USUALLY.holds("the metrics report the outage", () -> shop.metrics()
                     .lines()
                     .toList()
@@ -167,10 +167,9 @@ class CatalogueIT {
             database.restart();
             awaitNothingPending(cluster);
             assertThat(database.rows(RESULTS)).containsExactly("zither|mika|5500");
-            assertThat(cluster.run(folder, "list").out())
-                    .contains("there are more items")
-                    .doesNotContain("bad-price");
-            assertThat(cluster.run(folder, "status").out())
+            // The restarted node may take over at any moment, and then has to connect first.
+            assertThat(awaitOutput(cluster, "list", "there are more items")).doesNotContain("bad-price");
+            assertThat(awaitOutput(cluster, "status", "skipped: "))
                     .containsPattern("skipped: .*bad-price")
                     .doesNotContain("unavailable", "waiting");
             assertPasswordIsHidden(shop);
@@ -185,6 +184,11 @@ class CatalogueIT {
     private static void awaitWaitingResult(GavelClient client) throws Exception {
         awaitOutage(client);
         Eventually.USUALLY.holds("a result waits", () -> catalogue(client).waitingResults() == 1);
+    }
+
+    private String awaitOutput(ProcessCluster cluster, String command, String text) {
+        return Eventually.USUALLY.sees(
+                "'" + text + "' is printed", () -> cluster.run(folder, command).out(), out -> out.contains(text));
     }
 
     private static CatalogueStatus catalogue(GavelClient client) throws Exception {
