@@ -15,11 +15,12 @@ final class RecordedBids {
     private final Set<Key> keys = new HashSet<>();
 
     RecordedBids(Ledger ledger) {
-        Ledger people = ledger.unmerged();
+
         for (LedgerEntry entry : ledger.entries()) {
             asBid(entry.change()).ifPresent(bid -> {
                 add(bid, bid.bidder().paddle());
-                people.guest(bid.bidder()).ifPresent(guest -> guest.paddles().forEach(paddle -> add(bid, paddle)));
+                // An entry may name another paddle of the bill than the one on the sheet.
+                ledger.guest(bid.bidder()).ifPresent(guest -> guest.paddles().forEach(paddle -> add(bid, paddle)));
             });
         }
     }
