@@ -20,7 +20,7 @@ class LessonRunTest {
     private ClusterView view = ClusterView.EMPTY;
 
     private void await(LessonRun run, BooleanSupplier condition) {
-        Eventually.USUALLY.holds(() -> "the lesson goes on from " + view, () -> {
+        Eventually.USUALLY.holds(() -> "the lesson continues from " + view, () -> {
             view = run.tick().view();
             return condition.getAsBoolean();
         });

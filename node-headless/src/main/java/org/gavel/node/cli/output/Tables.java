@@ -35,7 +35,7 @@ public final class Tables {
         return status(status, web, Uid.NOBODY);
     }
 
-    /** @param reader who is told if their own bid waits */
+    /** @param reader the ID of the user, whose own waiting bid is pointed out */
     public static List<String> status(ClusterStatus status, List<String> web, Uid reader) {
         Map<String, String> names = names(status.nodes());
         List<String> lines = new ArrayList<>();
