@@ -8,8 +8,8 @@
   <description>The JavaFX window: the ring, the auctions, the timeline</description>
 
   <properties>
-    <!-- The tests draw into memory, unless the profile 'watch' is active. -->
-    <gavel.display>-Dglass.platform=Monocle -Dmonocle.platform=Headless -Dheadless.geometry=1920x1200-32 -Dprism.text=t2k -Djava.awt.headless=true -Dtestfx.headless=true</gavel.display>
+    <!-- The tests draw into memory, and their robot does not slow down for spectators, unless the profile 'watch' is active. -->
+    <gavel.display>-Dglass.platform=Monocle -Dmonocle.platform=Headless -Dheadless.geometry=1920x1200-32 -Dprism.text=t2k -Djava.awt.headless=true -Dtestfx.headless=true -Dtestfx.robot.write_sleep=0 -Dtestfx.robot.move_max_count=1</gavel.display>
     <!-- On the class path, for the machine that builds: natives of one system's two processors share their file names. The jar also has every kind in a folder of its own. -->
     <jar.linux>linux</jar.linux>
     <jar.mac>mac</jar.mac>
@@ -69,7 +69,7 @@
       <!-- Shows the tests' windows on the screen, one test at a time. -->
       <id>watch</id>
       <properties>
-        <gavel.display/>
+        <gavel.display>-Dgavel.watched=true</gavel.display>
         <gavel.forks>1</gavel.forks>
       </properties>
     </profile>
@@ -346,6 +346,8 @@
           <systemPropertyVariables>
             <!-- Where JavaFX unpacks its natives. Two that do so in one folder at the same time take them from each other. -->
             <javafx.cachedir>${project.build.directory}/javafx-${surefire.forkNumber}</javafx.cachedir>
+            <!-- Lets VirtualTime give each test class a new clock. -->
+            <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
           </systemPropertyVariables>
         </configuration>
       </plugin>

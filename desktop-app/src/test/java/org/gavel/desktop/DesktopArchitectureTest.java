@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import javafx.animation.Animation;
 import javafx.application.Platform;
 import javafx.scene.control.Dialog;
 import javafx.stage.Stage;
@@ -126,10 +127,12 @@ class DesktopArchitectureTest {
 
     @Test
     void shouldKeepTheSystemsClockFromModelsAndScreens() {
-        String clocks = "java\\.lang\\.System\\.(nanoTime|currentTimeMillis)\\(.*|java\\.time\\.\\w+\\.(now|system\\w*|tick\\w+)\\(.*|.*\\.AppClock\\.SYSTEM";
+        String clocks = "java\\.lang\\.System\\.(nanoTime|currentTimeMillis)\\(.*|java\\.time\\.\\w+\\.(now|system\\w*|tick\\w+)\\(.*|.*\\.AppClock\\.SYSTEM"
+                + "|java\\.lang\\.Thread\\.sleep\\(.*|.*\\.LockSupport\\.park\\w+\\(.*";
         noClasses().that().resideInAnyPackage(qualified("model.."), qualified("screens.."), qualified("ui.."), qualified("shell..")).should()
             .accessTargetWhere(DescribedPredicate.describe("the system's clock", access -> access.getTarget().getFullName().matches(clocks)
                 && !access.getTarget().getFullName().startsWith("java.time.ZoneId."))).check(WINDOW);
+        noClasses().should().dependOnClassesThat().areAssignableTo(Animation.class).because("JavaFX's animations follow the system's clock; use Motion").check(WINDOW);
     }
 
     @Test

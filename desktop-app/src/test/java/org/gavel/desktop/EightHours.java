@@ -37,7 +37,7 @@ final class EightHours {
     public static void main(String[] args) throws IOException, InterruptedException {
         FakeFeed feed = FakeFeed.ringOf(NODES);
         Crowd crowd = new Crowd(feed, NODES, EVENTS_PER_S);
-        TestWindow window = TestWindow.open(feed, TestWindow.preferences().withReducedMotion(false), 1_600, 1_000);
+        TestWindow window = TestWindow.openInRealTime(feed, TestWindow.preferences().withReducedMotion(false), 1_600, 1_000);
         long heapMost = 0;
         for (int hour = 1; hour <= HOURS; hour++) {
             ScreenId screen = ScreenId.values()[hour % ScreenId.values().length];

@@ -3,6 +3,7 @@ package org.gavel.desktop.feed;
 import java.time.LocalDate;
 import java.time.ZonedDateTime;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** The time of the person at the window. Models and screens read no other, so that a test can give them its own. */
 public interface AppClock {
@@ -17,6 +18,11 @@ public interface AppClock {
         public long elapsedNs() {
             return System.nanoTime();
         }
+
+        @Override
+        public void pause(long ms) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(ms));
+        }
     };
 
     /** Returns the date and the time of day, which may jump. */
@@ -24,6 +30,9 @@ public interface AppClock {
 
     /** Returns the time since an arbitrary moment. It never goes back, and a simulation's speed does not affect it. */
     long elapsedNs();
+
+    /** Parks the calling thread for this long. As with {@link LockSupport#park}, it may be woken earlier. */
+    void pause(long ms);
 
     default long elapsedMs() {
         return TimeUnit.NANOSECONDS.toMillis(elapsedNs());

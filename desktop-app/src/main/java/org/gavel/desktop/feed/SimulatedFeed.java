@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.gavel.desktop.feed.steps.DatagramAction;
@@ -36,6 +37,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     private static final double NS_PER_MS = 1e6;
     static final String ENDED = "the simulation has ended";
 
+    private final AppClock clock;
     private final long seed;
     private final String cluster;
     private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>(TASKS_MAX);
@@ -59,9 +61,10 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     /** What other threads may see. The instant and its reports are null unless the user is stepping. */
     private record Published(SimulatedRun run, long nowMs, PausedInstant instant, List<NodeReport> reports) { }
 
-    private SimulatedFeed(long seed, int nodes, Uid bidder, String bidderName) {
+    private SimulatedFeed(AppClock clock, long seed, int nodes, Uid bidder, String bidderName) {
+        this.clock = clock;
         this.seed = seed;
-        SimulatedRun.User first = new SimulatedRun.User(bidder, bidderName, System.currentTimeMillis());
+        SimulatedRun.User first = new SimulatedRun.User(bidder, bidderName, clock.now().toInstant().toEpochMilli());
         user = first;
         steps = new SteppedRun(() -> new SimulatedRun(seed, nodes, first));
         cluster = world().settings().cluster();
@@ -78,15 +81,15 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
      * @param nodes  to begin with, up to {@link #NODES_MAX}; 0 where somebody else puts them there
      * @param bidder the person at the window: bids are shown as the own ones by this uid
      */
-    public static SimulatedFeed open(long seed, int nodes, Uid bidder, String bidderName) {
-        SimulatedFeed feed = new SimulatedFeed(seed, nodes, bidder, bidderName);
+    public static SimulatedFeed open(AppClock clock, long seed, int nodes, Uid bidder, String bidderName) {
+        SimulatedFeed feed = new SimulatedFeed(clock, seed, nodes, bidder, bidderName);
         feed.thread.start();
         return feed;
     }
 
     /** Opens a simulation that is paused where {@code setUp} leaves it. The set-up must be repeatable, as for {@link #script}. */
-    public static SimulatedFeed openPaused(long seed, Consumer<World> setUp, Uid bidder, String bidderName) {
-        SimulatedFeed feed = new SimulatedFeed(seed, 0, bidder, bidderName);
+    public static SimulatedFeed openPaused(AppClock clock, long seed, Consumer<World> setUp, Uid bidder, String bidderName) {
+        SimulatedFeed feed = new SimulatedFeed(clock, seed, 0, bidder, bidderName);
         feed.script(setUp);
         feed.post(() -> feed.steps.run().buffer().jumped());
         feed.paused(true);
@@ -135,7 +138,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     @Override
     public synchronized void introduce(Uid bidder, String name) {
         if (!bidder.equals(user.bidder()) || !name.equals(user.name())) {
-            SimulatedRun.User next = new SimulatedRun.User(bidder, name, System.currentTimeMillis());
+            SimulatedRun.User next = new SimulatedRun.User(bidder, name, clock.now().toInstant().toEpochMilli());
             user = next;
             post(() -> steps.perform(run -> run.introduce(next)));
         }
@@ -189,6 +192,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         if (closed || !tasks.offer(task)) {
             throw new RejectedExecutionException("the simulation has ended, or its queue is full");
         }
+        LockSupport.unpark(thread);
     }
 
     /** Does something to the cluster between two instants, on its own thread. The work is done only once, so <i>Back</i> is unavailable afterwards. */
@@ -221,38 +225,36 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     }
 
     /** Waits for a task for one slice at most, and gives that time to the spare runs if they need it. */
-    private Runnable nextTask() throws InterruptedException {
-        long endNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SLICE_MS);
-        steps.prepareSpares(() -> !tasks.isEmpty() || System.nanoTime() - endNs > 0);
-        return tasks.poll(endNs - System.nanoTime(), TimeUnit.NANOSECONDS);
+    private Runnable nextTask() {
+        long endNs = clock.elapsedNs() + TimeUnit.MILLISECONDS.toNanos(SLICE_MS);
+        steps.prepareSpares(() -> !tasks.isEmpty() || clock.elapsedNs() - endNs > 0);
+        if (tasks.isEmpty()) {
+            clock.pause(TimeUnit.NANOSECONDS.toMillis(endNs - clock.elapsedNs()));
+        }
+        return tasks.poll();
     }
 
     private void run() {
-        long beforeNs = System.nanoTime();
+        long beforeNs = clock.elapsedNs();
         double owedMs = 0;
-        try {
-            while (!closed) {
-                Runnable task = nextTask();
-                while (task != null && !closed) {
-                    task.run();
-                    publish();
-                    task = tasks.poll();
-                }
-                long ns = System.nanoTime();
-                owedMs = dials.paused() ? 0 : Math.min(owedMs + (ns - beforeNs) / NS_PER_MS * dials.speed(), LAG_MS * Math.max(1, dials.speed()));
-                beforeNs = ns;
-                owedMs = advance(owedMs, ns);
+        while (!closed) {
+            Runnable task = nextTask();
+            while (task != null && !closed) {
+                task.run();
+                publish();
+                task = tasks.poll();
             }
-        } catch (InterruptedException e) {
-            // Closed: the world is simply left alone.
-            Thread.currentThread().interrupt();
+            long ns = clock.elapsedNs();
+            owedMs = dials.paused() ? 0 : Math.min(owedMs + (ns - beforeNs) / NS_PER_MS * dials.speed(), LAG_MS * Math.max(1, dials.speed()));
+            beforeNs = ns;
+            owedMs = advance(owedMs, ns);
         }
     }
 
     /** Ms by ms, so that a heavy stretch does not keep the dials waiting. Returns what is still owed. */
     private double advance(double owedMs, long sinceNs) {
         double owed = owedMs;
-        while (owed >= 1 && tasks.isEmpty() && System.nanoTime() - sinceNs < SLICE_MS * NS_PER_MS * 4) {
+        while (owed >= 1 && tasks.isEmpty() && clock.elapsedNs() - sinceNs < SLICE_MS * NS_PER_MS * 4) {
             steps.playOneMs();
             // A frame may be taken at any moment, and its time must not lag behind its events.
             publish();

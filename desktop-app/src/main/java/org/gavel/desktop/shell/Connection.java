@@ -259,7 +259,7 @@ final class Connection implements Feeds {
     @Override
     public void startSimulation(SimulationSize size) {
         FeedSettings current = settings;
-        show(() -> source.simulation(current, size));
+        show(() -> source.simulation(desk.clock(), current, size));
     }
 
     @Override

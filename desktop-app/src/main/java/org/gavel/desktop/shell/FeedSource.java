@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
@@ -48,8 +49,8 @@ public interface FeedSource {
     }
 
     /** A whole cluster inside this window. */
-    default ClusterFeed simulation(FeedSettings settings, SimulationSize size) {
-        SimulatedFeed feed = SimulatedFeed.open(ThreadLocalRandom.current().nextLong(SEEDS), 0, settings.bidder(), settings.name());
+    default ClusterFeed simulation(AppClock clock, FeedSettings settings, SimulationSize size) {
+        SimulatedFeed feed = SimulatedFeed.open(clock, ThreadLocalRandom.current().nextLong(SEEDS), 0, settings.bidder(), settings.name());
         feed.script(size::startIn);
         feed.script(RivalBidder::join);
         return feed;

@@ -61,12 +61,13 @@ public class MainWindow extends ScreenHost implements Keys.Window {
     private final Stage stage;
     private final PreferencesStore store;
     private final boolean readOnly;
-    private final Pump pump = new Pump(Platform::runLater, this::onTick, this::onPumpFailure);
+    private final Pump pump;
     private final ObjectProperty<Preferences> preferences;
     private final Rail rail = new Rail(this::open);
     private final TickPace pace = new TickPace();
-    private final Toasts toasts = new Toasts();
-    private final RewindController lookBack = new RewindController(this, toasts, Platform::runLater);
+    private final Toasts toasts;
+    private final WindowSize size;
+    private final RewindController lookBack;
     private final LeaveConfirmation departure = new LeaveConfirmation(this, Platform::runLater);
     private final Connection connection;
     private final Scene scene;
@@ -99,6 +100,9 @@ public class MainWindow extends ScreenHost implements Keys.Window {
         this.store = store;
         this.source = source;
         this.readOnly = readOnly;
+        pump = new Pump(clock, Platform::runLater, this::onTick, this::onPumpFailure);
+        toasts = new Toasts(clock);
+        lookBack = new RewindController(this, toasts, Platform::runLater);
         givenPassphrase = cluster -> settings.withCluster(cluster).words();
         preferences = new SimpleObjectProperty<>(store.load());
         connection = new Connection(this, source, pump, departure, feed, settings);
@@ -127,7 +131,7 @@ public class MainWindow extends ScreenHost implements Keys.Window {
         AppIcon.install(stage);
         stage.setMinWidth(800);
         stage.setMinHeight(560);
-        WindowSize.keep(stage, preferences);
+        size = WindowSize.keep(stage, preferences, clock);
         FocusKeeper.install(scene, this::frontRoot);
         departure.guard(stage);
         open(ScreenId.CLUSTER);
@@ -230,6 +234,8 @@ public class MainWindow extends ScreenHost implements Keys.Window {
         } else {
             start.tick();
         }
+        toasts.expire();
+        size.settle();
         setPace(tick);
         afterTick.run();
     }

@@ -9,6 +9,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterModel;
@@ -27,6 +28,7 @@ public final class Pump implements Executor, AutoCloseable {
     /** Completed futures waiting for the next tick; beyond, further ones are refused. */
     public static final int TASKS_MAX = 8_192;
 
+    private final AppClock clock;
     private final Executor fx;
     private final Consumer<Tick> show;
     private final Consumer<Throwable> onFailure;
@@ -44,7 +46,8 @@ public final class Pump implements Executor, AutoCloseable {
      * @param show      shows a tick, there
      * @param onFailure told, there, when the pump cannot go on
      */
-    public Pump(Executor fx, Consumer<Tick> show, Consumer<Throwable> onFailure) {
+    public Pump(AppClock clock, Executor fx, Consumer<Tick> show, Consumer<Throwable> onFailure) {
+        this.clock = clock;
         this.fx = fx;
         this.show = show;
         this.onFailure = onFailure;
@@ -87,7 +90,7 @@ public final class Pump implements Executor, AutoCloseable {
     private void run() {
         while (!closed) {
             beat();
-            LockSupport.parkNanos(pauseMs * 1_000_000);
+            clock.pause(pauseMs);
         }
     }
 

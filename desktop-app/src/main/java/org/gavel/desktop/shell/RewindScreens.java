@@ -61,7 +61,7 @@ final class RewindScreens extends ScreenHost {
 
     void showRecording(ReplayFeed recording) {
         feed = recording;
-        pump = new Pump(fx, tick -> onTick(recording, tick), failure -> back.run());
+        pump = new Pump(live.clock(), fx, tick -> onTick(recording, tick), failure -> back.run());
         pump.feed(recording);
         pump.start();
     }

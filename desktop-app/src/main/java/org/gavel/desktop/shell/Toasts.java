@@ -1,6 +1,6 @@
 package org.gavel.desktop.shell;
 
-import javafx.animation.PauseTransition;
+import java.util.List;
 import javafx.geometry.Pos;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
@@ -12,7 +12,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import javafx.util.Duration;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
@@ -28,19 +28,23 @@ import org.kordamp.ikonli.javafx.FontIcon;
 final class Toasts extends VBox {
     /** Messages seen at once; beyond, the oldest gives way. */
     static final int SHOWN_MAX = 4;
-    private static final Duration SHOWN = Duration.seconds(6);
+    private static final long SHOWN_MS = 6_000;
     /** Whoever is offered to do something needs the time to get there. */
-    private static final Duration SHOWN_WITH_ACTION = Duration.seconds(12);
+    private static final long SHOWN_WITH_ACTION_MS = 12_000;
     /** In a smaller window, messages beside the ring would reach the bid button. */
     private static final double ROOMY_WIDTH_PX = 1_200;
     private static final double ROOMY_HEIGHT_PX = 680;
 
+    /** @param sinceMs when the message appeared, or when the mouse was last over it */
+    private record Shown(Notice notice, long sinceMs) { }
+
+    private final AppClock clock;
     /** Over a side panel, a message is narrow enough to leave the amount of a bill visible. */
     private boolean isOverSidePanel;
     private ScreenId front;
 
-    Toasts() {
-        super();
+    Toasts(AppClock clock) {
+        this.clock = clock;
         setId(Ids.TOASTS);
         getStyleClass().add("toasts");
         setAlignment(Pos.BOTTOM_LEFT);
@@ -80,7 +84,7 @@ final class Toasts extends VBox {
             getChildren().remove(0);
         }
         HBox toast = new HBox();
-        toast.setUserData(notice);
+        toast.setUserData(new Shown(notice, clock.elapsedMs()));
         FontIcon icon = new FontIcon(notice.warning() ? Feather.ALERT_TRIANGLE : Feather.INFO);
         icon.getStyleClass().add("toast-icon");
         toast.getChildren().addAll(icon, words(notice));
@@ -107,20 +111,23 @@ final class Toasts extends VBox {
         while (isBesideRing() && getChildren().size() > 1 && prefHeight(prefWidth(-1)) > getScene().getHeight() / 2) {
             getChildren().remove(0);
         }
-        goAfter(notice.action() == null ? SHOWN : SHOWN_WITH_ACTION, toast);
     }
 
     void withdraw(Notice notice) {
-        getChildren().removeIf(toast -> toast.getUserData() == notice);
+        getChildren().removeIf(toast -> ((Shown) toast.getUserData()).notice() == notice);
     }
 
-    /** Under the mouse it stays. */
-    private void goAfter(Duration time, Node toast) {
-        PauseTransition wait = new PauseTransition(time);
-        wait.setOnFinished(event -> getChildren().remove(toast));
-        toast.setOnMouseEntered(event -> wait.stop());
-        toast.setOnMouseExited(event -> wait.playFromStart());
-        wait.play();
+    /** Removes the messages whose time is up. Under the mouse, a message's time begins again. */
+    void expire() {
+        long nowMs = clock.elapsedMs();
+        for (Node toast : List.copyOf(getChildren())) {
+            Shown shown = (Shown) toast.getUserData();
+            if (toast.isHover()) {
+                toast.setUserData(new Shown(shown.notice(), nowMs));
+            } else if (nowMs - shown.sinceMs() >= (shown.notice().action() == null ? SHOWN_MS : SHOWN_WITH_ACTION_MS)) {
+                getChildren().remove(toast);
+            }
+        }
     }
 
     private static VBox words(Notice notice) {

@@ -1,13 +1,12 @@
 package org.gavel.desktop.shell;
 
-import javafx.animation.Animation;
-import javafx.animation.PauseTransition;
+import java.util.OptionalLong;
 import javafx.beans.property.ObjectProperty;
 import javafx.geometry.Rectangle2D;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
 import javafx.stage.WindowEvent;
-import javafx.util.Duration;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.preferences.Preferences;
 
 /**
@@ -18,47 +17,61 @@ import org.gavel.desktop.model.preferences.Preferences;
  * taken to be the user's choice.
  */
 final class WindowSize {
-    static final Duration REST = Duration.millis(250);
-    private static final Duration WATCHED = Duration.seconds(10);
+    static final long REST_MS = 250;
+    private static final long WATCHED_MS = 10_000;
     /** The tolerance in pixels, because a window's bounds can be fractional. */
     private static final double NEAR = 1;
     /** The room on each side of a new window for its title bar and frame, whose size is unknown before it is shown. */
     private static final double MARGIN_PX = 32;
 
     private final Stage stage;
-    /** The scene's size before the window manager responded, without the window's frame. */
-    private final double width;
+    private final AppClock clock;
+    /** The position and the scene's size before the window manager responded. It is null until the stage is shown. */
+    private Rectangle2D wanted;
 
-    private final double height;
-    private final double x;
-    private final double y;
-    private final PauseTransition settleTimer = new PauseTransition(REST);
-    private final PauseTransition watch = new PauseTransition(WATCHED);
+    private long shownMs;
+    private OptionalLong movedMs = OptionalLong.empty();
     private String first = "";
 
-    private WindowSize(Stage stage) {
+    private WindowSize(Stage stage, AppClock clock) {
         this.stage = stage;
-        width = stage.getScene().getWidth();
-        height = stage.getScene().getHeight();
-        x = stage.getX();
-        y = stage.getY();
-        settleTimer.setOnFinished(event -> restoreBounds());
-        stage.widthProperty().addListener(change -> moved());
-        stage.heightProperty().addListener(change -> moved());
-        stage.yProperty().addListener(change -> moved());
-        watch.play();
-        settleTimer.play();
+        this.clock = clock;
     }
 
-    /** Restores and tracks the stage's bounds. Call it before the stage is shown. */
-    static void keep(Stage stage, ObjectProperty<Preferences> preferences) {
+    /**
+     * Restores and tracks the stage's bounds. Call it before the stage is shown, and then {@link #settle} regularly.
+     */
+    static WindowSize keep(Stage stage, ObjectProperty<Preferences> preferences, AppClock clock) {
         place(stage, preferences.get().place(), Screen.getPrimary().getVisualBounds());
+        WindowSize size = new WindowSize(stage, clock);
         stage.showingProperty().addListener((property, before, now) -> {
             if (now) {
-                WindowSize size = new WindowSize(stage);
-                stage.addEventHandler(WindowEvent.WINDOW_HIDING, hiding -> size.remember(preferences));
+                size.shown();
             }
         });
+        stage.widthProperty().addListener(change -> size.moved());
+        stage.heightProperty().addListener(change -> size.moved());
+        stage.yProperty().addListener(change -> size.moved());
+        stage.addEventHandler(WindowEvent.WINDOW_HIDING, hiding -> size.remember(preferences));
+        return size;
+    }
+
+    private void shown() {
+        wanted = new Rectangle2D(
+                stage.getX(),
+                stage.getY(),
+                stage.getScene().getWidth(),
+                stage.getScene().getHeight());
+        shownMs = clock.elapsedMs();
+        moved();
+    }
+
+    /** Checks the bounds if they have been at rest for long enough since they last changed. */
+    void settle() {
+        if (movedMs.isPresent() && clock.elapsedMs() - movedMs.getAsLong() >= REST_MS) {
+            movedMs = OptionalLong.empty();
+            restoreBounds();
+        }
     }
 
     /**
@@ -94,21 +107,23 @@ final class WindowSize {
     }
 
     private void moved() {
-        if (watch.getStatus() == Animation.Status.RUNNING) {
-            settleTimer.playFromStart();
+        if (wanted != null && clock.elapsedMs() - shownMs < WATCHED_MS) {
+            movedMs = OptionalLong.of(clock.elapsedMs());
         }
     }
 
     private void restoreBounds() {
         boolean atMinimum = stage.getWidth() <= stage.getMinWidth() + NEAR
                 && stage.getHeight() <= stage.getMinHeight() + NEAR
-                && (width > stage.getMinWidth() || height > stage.getMinHeight());
-        boolean offScreen = stage.getY() < 0 && y >= 0;
+                && (wanted.getWidth() > stage.getMinWidth() || wanted.getHeight() > stage.getMinHeight());
+        boolean offScreen = stage.getY() < 0 && wanted.getMinY() >= 0;
         if ((atMinimum || offScreen) && !stage.isMaximized() && !stage.isFullScreen()) {
-            stage.setWidth(width + stage.getWidth() - stage.getScene().getWidth());
-            stage.setHeight(height + stage.getHeight() - stage.getScene().getHeight());
-            stage.setX(x);
-            stage.setY(y);
+            stage.setWidth(
+                    wanted.getWidth() + stage.getWidth() - stage.getScene().getWidth());
+            stage.setHeight(
+                    wanted.getHeight() + stage.getHeight() - stage.getScene().getHeight());
+            stage.setX(wanted.getMinX());
+            stage.setY(wanted.getMinY());
         } else if (first.isEmpty()) {
             first = WindowPlace.of(stage);
         }

@@ -3,6 +3,7 @@ package org.gavel.desktop.feed;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.node.verification.simulation.LoggedBid;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -17,6 +18,7 @@ public final class PausedAuction implements AutoCloseable {
 
     public PausedAuction(long seed, String bidder) {
         feed = SimulatedFeed.openPaused(
+                VirtualTime.clock(),
                 seed,
                 world -> {
                     world.startNodes(7).runUntil(world::isSettled, 30_000);

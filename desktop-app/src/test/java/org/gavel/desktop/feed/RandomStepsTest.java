@@ -126,7 +126,9 @@ class RandomStepsTest {
             ClusterView view = model.absorb(frame);
             PausedInstant instant = feed.instant().orElseThrow();
             world.nodes().forEach(node -> checkNode(node, view.node(node.uid()).orElseThrow()));
-            List<Transit> transits = world.network().transits().all();
+            List<Transit> transits = world.network().transits().all().stream()
+                    .filter(transit -> !transit.isSurvey())
+                    .toList();
             assertThat(instant.datagrams()).hasSameSizeAs(transits);
             List<String> datagrams = IntStream.range(0, transits.size())
                     .mapToObj(i ->

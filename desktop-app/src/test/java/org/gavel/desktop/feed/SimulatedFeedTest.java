@@ -7,11 +7,14 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import org.gavel.desktop.feed.steps.StepFilter;
+import org.gavel.desktop.feed.steps.StepReport;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -20,9 +23,10 @@ import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.faults.FaultPlans;
+import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.InjectedFault;
-import org.gavel.testing.Eventually;
+import org.gavel.protocol.wire.SurveyCodec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +35,7 @@ class SimulatedFeedTest {
 
     private static final Uid ME = new Uid(7);
 
-    private final SimulatedFeed feed = SimulatedFeed.open(SEED, 5, ME, "mika");
+    private final SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), SEED, 5, ME, "mika");
     private final ClusterModel model = new ClusterModel();
 
     @AfterEach
@@ -40,7 +44,7 @@ class SimulatedFeedTest {
     }
 
     private ClusterView await(String what, Predicate<ClusterView> condition) {
-        return Eventually.USUALLY.sees("seed " + SEED + ": " + what, () -> model.absorb(feed.take()), condition);
+        return VirtualTime.sees("seed " + SEED + ": " + what, () -> model.absorb(feed.take()), condition);
     }
 
     private ClusterView settled() {
@@ -55,36 +59,36 @@ class SimulatedFeedTest {
     @Test
     void shouldElectAnotherManagerWhenTheFirstIsKilledAndTakeItBackAfterItsRestart() {
         NodeView first = manager(settled());
-        feed.nodes().kill(first.uid()).join();
+        VirtualTime.answer(feed.nodes().kill(first.uid()));
         await("another INM, seen with its election", view -> manager(view) != null && !manager(view).uid().equals(first.uid()) && view.elections().scripts().stream().anyMatch(script -> script.former().equals(first.uid())));
         await("the killed one is shown dead", view -> view.node(first.uid()).orElseThrow().health() == NodeHealth.DEAD);
-        feed.nodes().restart(first.uid()).join();
+        VirtualTime.answer(feed.nodes().restart(first.uid()));
         await("all five again", view -> view.alive() == 5);
     }
 
     @Test
     void shouldGoOnWithTheAcceptedBidAfterAPowerCutOfAll() {
         settled();
-        String auctionId = feed.house().start(new StartRequest("lamp", 600_000, null, null, null, true)).join().auctionId();
-        feed.house().bid(auctionId, 9_000, null).join();
-        feed.nodes().cutPower().join();
+        String auctionId = VirtualTime.answer(feed.house().start(new StartRequest("lamp", 600_000, null, null, null, true))).auctionId();
+        VirtualTime.answer(feed.house().bid(auctionId, 9_000, null));
+        VirtualTime.answer(feed.nodes().cutPower());
         ClusterView off = await("all are shown dead", view -> view.nodes().stream().allMatch(node -> node.health() == NodeHealth.DEAD));
         NodeView first = off.nodes().stream().filter(node -> node.role() == Role.FOLLOWER).findFirst().orElseThrow();
-        feed.nodes().restart(first.uid()).join();
+        VirtualTime.answer(feed.nodes().restart(first.uid()));
         await("it stands still", view -> view.market().standstill(auctionId).filter(copies -> copies.here() == 1).isPresent());
-        off.nodes().stream().filter(node -> !node.uid().equals(first.uid())).forEach(node -> feed.nodes().restart(node.uid()).join());
+        off.nodes().stream().filter(node -> !node.uid().equals(first.uid())).forEach(node -> VirtualTime.answer(feed.nodes().restart(node.uid())));
         await("an active", view -> active(view) != null);
-        assertThat(feed.house().bid(auctionId, 9_100, null).join().accepted()).as("less than an increment above the bid of before").isFalse();
+        assertThat(VirtualTime.answer(feed.house().bid(auctionId, 9_100, null)).accepted()).as("less than an increment above the bid of before").isFalse();
     }
 
     /** The window hears a status every two seconds; the members know of a death, and have another active, long before it misses two of them. */
     @Test
     void shouldShowAKilledActiveDeadAsSoonAsItsSuccessorServes() {
         settled();
-        feed.house().start(StartRequest.of("lamp", 600_000)).join();
+        VirtualTime.answer(feed.house().start(StartRequest.of("lamp", 600_000)));
         NodeView killed = active(await("an active", view -> active(view) != null));
         feed.speed(1);
-        feed.nodes().kill(killed.uid()).join();
+        VirtualTime.answer(feed.nodes().kill(killed.uid()));
         ClusterView after = await("another active", view -> {
             assertThat(view.nodes().stream().filter(node -> node.role() == Role.ACTIVE && node.health().isLiving()).count()).isLessThanOrEqualTo(1);
             return active(view) != null && !active(view).uid().equals(killed.uid());
@@ -102,11 +106,11 @@ class SimulatedFeedTest {
     @Test
     void shouldBidUnderTheUidOfThePersonAtTheWindow() {
         settled();
-        String auctionId = feed.house().start(new StartRequest("lamp", 600_000, null, null, null, true)).join().auctionId();
-        assertThat(feed.house().bid(auctionId, 9_000, null).join().outcome().by()).isEqualTo(ME.toString());
+        String auctionId = VirtualTime.answer(feed.house().start(new StartRequest("lamp", 600_000, null, null, null, true))).auctionId();
+        assertThat(VirtualTime.answer(feed.house().bid(auctionId, 9_000, null)).outcome().by()).isEqualTo(ME.toString());
         Uid other = new Uid(8);
         feed.introduce(other, "tove");
-        await("the new name speaks", view -> feed.house().bid(auctionId, 20_000, null).join().outcome().by().equals(other.toString()));
+        await("the new name speaks", view -> VirtualTime.answer(feed.house().bid(auctionId, 20_000, null)).outcome().by().equals(other.toString()));
     }
 
     @Test
@@ -117,10 +121,24 @@ class SimulatedFeedTest {
         long still = feed.take().nowMs();
         assertThat(feed.take().nowMs()).isEqualTo(still);
         long before = feed.take().eventsTotal();
-        feed.nodes().kill(manager(model.absorb(feed.take())).uid()).join();
+        VirtualTime.answer(feed.nodes().kill(manager(model.absorb(feed.take())).uid()));
         feed.step();
         await("one event", view -> feed.take().eventsTotal() > before);
         assertThat(feed.dials().paused()).isTrue();
+    }
+
+    /** A client that finds no node asks which other clusters are in reach, in a datagram without a link's header. */
+    @Test
+    void shouldStepOnWhileAClientSurveysTheNetwork() {
+        feed.paused(true);
+        CompletableFuture<StepReport> report = feed.inspect(steps -> {
+            SimulatedHost surveyor = steps.run().world().newHost("surveyor");
+            byte[] question = SurveyCodec.question(1);
+            surveyor.execute(() -> surveyor.broadcast(question, question.length));
+            return steps.run().stepper().step(StepFilter.DEFAULT);
+        });
+
+        assertThat(report.join()).isInstanceOf(StepReport.Advanced.class);
     }
 
     @Test
@@ -156,9 +174,9 @@ class SimulatedFeedTest {
     @Test
     void shouldSendPeopleToASale() {
         settled();
-        String saleId = feed.house().startSale(SaleRequest.of("evening", "An evening", new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "", Steps.USUAL))).join().auctionId();
-        feed.house().say(saleId, SaleWord.lots(List.of(new SaleLot("1", "Lamp", "", 1_000, 0, 0, "", "")))).join();
-        feed.house().say(saleId, SaleWord.begin()).join();
-        await("a bid", view -> feed.house().sale(saleId).join().lot("1").bids() > 0);
+        String saleId = VirtualTime.answer(feed.house().startSale(SaleRequest.of("evening", "An evening", new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "", Steps.USUAL)))).auctionId();
+        VirtualTime.answer(feed.house().say(saleId, SaleWord.lots(List.of(new SaleLot("1", "Lamp", "", 1_000, 0, 0, "", "")))));
+        VirtualTime.answer(feed.house().say(saleId, SaleWord.begin()));
+        await("a bid", view -> VirtualTime.answer(feed.house().sale(saleId)).lot("1").bids() > 0);
     }
 }

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.gavel.desktop.feed.SimulatedFeed;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.faults.FaultPlans;
@@ -22,7 +23,7 @@ public final class CheckedAuction implements Supplier<List<String>>, AutoCloseab
     private static final long START_MS = 60_000;
     private static final int STEPS_MAX = 2_400;
 
-    final SimulatedFeed feed = SimulatedFeed.open(7, 0, new Uid(7), "mika");
+    final SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 7, 0, new Uid(7), "mika");
     private final ClusterModel model = new ClusterModel();
     private final FaultJournal faults = new FaultJournal();
     private ClusterView view = ClusterView.EMPTY;
@@ -54,7 +55,7 @@ public final class CheckedAuction implements Supplier<List<String>>, AutoCloseab
 
     void start(long durationMs) {
         feed.paused(true);
-        // The feed has run in real time until now, so the nodes start at a fixed later time.
+
         feed.stage(world -> world.run(START_MS - world.nowMs()));
         feed.stage(world -> world.startNodes(6));
         until(() -> view.alive() == 6 && view.leaders().agreed());

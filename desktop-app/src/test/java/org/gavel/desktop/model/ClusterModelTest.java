@@ -13,6 +13,7 @@ import org.gavel.desktop.model.election.Step;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ClusterStatus;
@@ -391,7 +392,7 @@ class ClusterModelTest {
 
     @Test
     void shouldKeepADeadNodeThatCanBeRestartedUntilItIsDismissed() {
-        try (SimulatedFeed restartable = SimulatedFeed.open(1, 0, Statuses.uid(9), "mika")) {
+        try (SimulatedFeed restartable = SimulatedFeed.open(VirtualTime.clock(), 1, 0, Statuses.uid(9), "mika")) {
             model.keepRestartable(restartable.nodes());
             view();
             feed.lose(Statuses.member(5, RING), "its process has exited");

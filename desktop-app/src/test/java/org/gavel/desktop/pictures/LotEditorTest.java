@@ -30,6 +30,7 @@ class LotEditorTest {
         try (CssWarnings warnings = new CssWarnings();
                 Studio opened = new Studio(1_366, 768)) {
             studio = opened;
+            studio.dismissBidders();
             startWithoutAList();
             addTwoLotsAfterAMistake();
             changeALotThatSomebodyElseHasChanged();

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -18,6 +17,7 @@ import javafx.scene.image.Image;
 import javafx.scene.image.PixelFormat;
 import org.gavel.desktop.export.PngFile;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -37,8 +37,8 @@ class ManualPictures {
     static final int ANIMATION_WIDTH = 1_200;
     static final int ANIMATION_HEIGHT = 740;
     private static final long ANIMATION_BYTES_MAX = 1_500_000;
-    /** The frame rate is limited, so that a fast machine does not write a larger file. */
-    private static final long FRAME_MS = 90;
+
+    private static final long FRAME_MS = 100;
 
     private static final long BEFORE_MS = 2_000;
     private static final long ELECTION_MS_MAX = 60_000;
@@ -74,7 +74,7 @@ class ManualPictures {
         try (Studio studio = new Studio(ANIMATION_WIDTH, ANIMATION_HEIGHT)) {
             Tour tour = new Tour(studio, Sample.USUAL, (state, scene) -> {});
             tour.bidOnLamp();
-            studio.realTime(true);
+            studio.play(true);
             long beginMs = nowMs();
             while (nowMs() < beginMs + BEFORE_MS) {
                 addFrame(studio, gif);
@@ -97,12 +97,11 @@ class ManualPictures {
     }
 
     private static long nowMs() {
-        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+        return VirtualTime.clock().elapsedMs();
     }
 
     private static void addFrame(Studio studio, AnimatedGif gif) {
-        long dueMs = (nowMs() / FRAME_MS + 1) * FRAME_MS;
-        TestWindow.await("the next frame is due", () -> nowMs() >= dueMs);
+        TestWindow.pass(FRAME_MS);
         Image frame = snapshot(studio.app().scene());
         int[] pixels = new int[ANIMATION_WIDTH * ANIMATION_HEIGHT];
         frame.getPixelReader()
@@ -166,7 +165,7 @@ class ManualPictures {
         Scene main = studio.app().scene();
         TestWindow.run(() -> {
             studio.app().preferences().set(studio.app().preferences().get().withDark(dark));
-            // Notifications expire in real time, so which of them are on show would be a matter of chance.
+            // Notifications of earlier states would cover a part of the picture.
             main.lookup("#" + Ids.TOASTS).setVisible(false);
             if (scene != main) {
                 scene.setUserAgentStylesheet(main.getUserAgentStylesheet());

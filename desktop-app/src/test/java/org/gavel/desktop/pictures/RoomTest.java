@@ -2,13 +2,13 @@ package org.gavel.desktop.pictures;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.LocalDate;
 import java.util.List;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.client.AuctionHouse;
@@ -141,7 +141,7 @@ class RoomTest {
     @Test
     void shouldChangeTheClosingTimeTheTitleAndTheCurrency() {
         choose("Set the closing time…");
-        answer("sale-closes", LocalDate.now().plusDays(2) + " 9:30pm");
+        answer("sale-closes", VirtualTime.clock().today().plusDays(2) + " 9:30pm");
         studio.awaitText(".clerk-leader", "21:30");
         choose("Change the currency…");
         answer("sale-currency", "$");

@@ -11,6 +11,7 @@ import java.util.List;
 import javafx.scene.text.Text;
 import org.gavel.desktop.screens.sale.SaleForm;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.client.SaleInfo;
@@ -59,7 +60,7 @@ class SaleFormTest {
         Path list = Files.writeString(
                 folder.resolve("fair.csv"),
                 "Lot,Item,Start,Fixed price,Qty,Value\n1,Quilt,40,,,90\n2,Dinner ticket,,10,4,\n3,Appeal,,50,,\n");
-        LocalDate day = LocalDate.now().plusDays(2);
+        LocalDate day = VirtualTime.clock().today().plusDays(2);
         try (Studio studio = new Studio(1_200, 780)) {
             fillIn(studio, list);
             studio.press(Ids.Sale.way("silent"));

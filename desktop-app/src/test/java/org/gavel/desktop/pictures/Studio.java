@@ -30,6 +30,7 @@ import org.gavel.desktop.shell.MainWindow;
 import org.gavel.desktop.shell.Pump;
 import org.gavel.desktop.testing.FakeEvent;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.AuctionHouse;
@@ -52,7 +53,7 @@ final class Studio implements AutoCloseable {
     private static final long WARM_UP_MS = 3_000;
     private static final long ANSWER_MS_MAX = 30_000;
 
-    private final SimulatedFeed simulation = SimulatedFeed.open(SEED, 0, BIDDER_UID, BIDDER);
+    private final SimulatedFeed simulation = SimulatedFeed.open(VirtualTime.clock(), SEED, 0, BIDDER_UID, BIDDER);
     private final Map<String, AuctionClient> bidders = new HashMap<>();
     private final TestWindow window;
     private volatile Optional<EventAccess> event = Optional.empty();
@@ -127,12 +128,12 @@ final class Studio implements AutoCloseable {
         return request.join();
     }
 
-    /** Lets simulated time pass, faster than real time. */
+    /** Lets simulated time pass, faster than the app's time. */
     void pass(long ms) {
         pass(ms, SLICE_MS);
     }
 
-    /** Lets simulated time pass at about its real pace, so that the ring's animations keep up with it. */
+    /** Lets simulated time pass at the app's pace, so that the ring's animations keep up with it. */
     void watch(long ms) {
         pass(ms, Pump.PERIOD_MS);
     }
@@ -159,8 +160,8 @@ final class Studio implements AutoCloseable {
         }
     }
 
-    /** Lets the simulated clock follow the real one, or stops it again. */
-    void realTime(boolean on) {
+    /** Lets the simulated clock follow the app's, or stops it again. */
+    void play(boolean on) {
         simulation.paused(!on);
     }
 

@@ -84,7 +84,7 @@ final class Tour {
     /** Kills the auctioneer, and lets the clock run so that the election is played. */
     void killAuctioneer() {
         studio.app().feed().nodes().kill(group().active()).join();
-        studio.realTime(true);
+        studio.play(true);
     }
 
     /** Bids under the new auctioneer, without waiting for the answer. */
@@ -124,7 +124,7 @@ final class Tour {
     private void election() {
         killAuctioneer();
         pauseAtDiscard();
-        studio.realTime(false);
+        studio.play(false);
         take("election");
         studio.press("election-skip");
         studio.passUntil("the result is shown", () -> studio.shows(RESULT));

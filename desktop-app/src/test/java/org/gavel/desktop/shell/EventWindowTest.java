@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -34,6 +33,7 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
@@ -210,7 +210,7 @@ class EventWindowTest {
         press("overview-closes-silent-1");
         await("the dialog", () -> !texts("#sale-closes").isEmpty());
         TestWindow.run(() -> ((TextField) app.scene().lookup("#sale-closes .text-field"))
-                .setText(LocalDate.now().plusDays(2) + " 21:30"));
+                .setText(VirtualTime.clock().today().plusDays(2) + " 21:30"));
         press(Ids.yes("sale-closes"));
         await("the command", () -> event.calls.contains("silent-1 CLOSES"));
 

@@ -45,7 +45,7 @@ final class EveryExport {
     private static final long WAIT_S = 180;
 
     private final BlockingQueue<Notice> notices = new LinkedBlockingQueue<>();
-    private final SimulatedFeed feed = SimulatedFeed.openPaused(3, world -> {}, new Uid(7), "mika");
+    private final SimulatedFeed feed = SimulatedFeed.openPaused(AppClock.SYSTEM, 3, world -> {}, new Uid(7), "mika");
     private final Path folder;
     private final MainWindow window;
     private volatile Path chosen;

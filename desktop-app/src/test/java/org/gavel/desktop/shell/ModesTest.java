@@ -9,7 +9,6 @@ import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.Slider;
-import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.FailedFeed;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.FeedSettings;
@@ -22,6 +21,7 @@ import org.gavel.desktop.model.replay.ReplayFeed;
 import org.gavel.desktop.screens.cluster.ClusterIds;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
@@ -54,7 +54,7 @@ class ModesTest {
 
     @Test
     void shouldDriveASimulatedClusterByItsDials() {
-        SimulatedFeed feed = SimulatedFeed.open(SEED, 5, new Uid(7), "mika");
+        SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), SEED, 5, new Uid(7), "mika");
         try (TestWindow window = TestWindow.open(feed)) {
             TestWindow.await("five nodes", () -> window.window().view().get().alive() == 5);
             assertThat(text(window, Ids.MODE_CHIP)).isEqualTo("Simulation");
@@ -76,7 +76,7 @@ class ModesTest {
 
     @Test
     void shouldPlayStepAndScrubARecording() throws IOException {
-        try (TestWindow window = TestWindow.open(ReplayFeed.open(recorded(), AppClock.SYSTEM))) {
+        try (TestWindow window = TestWindow.open(ReplayFeed.open(recorded(), VirtualTime.clock()))) {
             TestWindow.await("three nodes", () -> window.window().view().get().nodes().size() == 3);
             assertThat(text(window, Ids.MODE_CHIP)).matches("Replay|Paused at .*");
             assertThat(isSeen(window, Ids.REPLAY_BAR)).isTrue();
@@ -96,7 +96,7 @@ class ModesTest {
     void shouldOfferNothingInARecordingThatOnlyALiveClusterCanDo() throws IOException {
         Path late = folder.resolve("late.jsonl");
         java.nio.file.Files.writeString(late, "{\"gavelTrace\":1,\"cluster\":\"x\"}\n{\"atMs\":1,\"lost\":\"01\"}\n{\"atMs\":90001,\"lost\":\"01\"}\n");
-        ReplayFeed feed = ReplayFeed.open(late, AppClock.SYSTEM);
+        ReplayFeed feed = ReplayFeed.open(late, VirtualTime.clock());
         feed.play(false);
         try (TestWindow window = TestWindow.open(feed)) {
             TestWindow.await("it says why nobody is seen", () -> robot.lookup("No nodes at this point in the recording").tryQuery().isPresent());
@@ -111,7 +111,7 @@ class ModesTest {
 
     @Test
     void shouldKeepTheReplaysDialsApart() throws IOException {
-        try (TestWindow window = TestWindow.open(ReplayFeed.open(recorded(), AppClock.SYSTEM))) {
+        try (TestWindow window = TestWindow.open(ReplayFeed.open(recorded(), VirtualTime.clock()))) {
             TestWindow.await("three nodes", () -> window.window().view().get().nodes().size() == 3);
             TestWindow.run(() -> {
                 window.window().scene().getRoot().applyCss();

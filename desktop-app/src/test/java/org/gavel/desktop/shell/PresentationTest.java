@@ -14,6 +14,7 @@ import org.gavel.desktop.screens.cluster.ClusterIds;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.identity.Uid;
@@ -133,7 +134,7 @@ class PresentationTest {
 
     @Test
     void shouldPauseAndStepASimulation() {
-        SimulatedFeed feed = SimulatedFeed.open(11, 3, new Uid(7), "mika");
+        SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 11, 3, new Uid(7), "mika");
         try (TestWindow window = TestWindow.open(feed)) {
             press(window, KeyCode.F5);
             press(window, KeyCode.F5);

@@ -17,6 +17,7 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.identity.Uid;
@@ -110,7 +111,7 @@ class RewindControllerTest {
 
     @Test
     void shouldPauseASimulationDuringAReplay() {
-        SimulatedFeed feed = SimulatedFeed.open(7, 3, new Uid(7), "mika");
+        SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 7, 3, new Uid(7), "mika");
         try (TestWindow window = TestWindow.open(feed)) {
             feed.speed(SimulatedFeed.SPEED_MAX);
             TestWindow.await("the first election", () -> latestLeader(window).isPresent());

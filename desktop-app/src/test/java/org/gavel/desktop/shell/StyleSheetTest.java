@@ -7,12 +7,12 @@ import javafx.application.Application;
 import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
 import javafx.stage.Stage;
-import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.model.preferences.PreferencesStore;
 import org.gavel.desktop.testing.CssWarnings;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.identity.Uid;
@@ -50,7 +50,7 @@ class StyleSheetTest {
         TestWindow.run(() -> {
             Stage stage = new Stage();
             FeedSettings settings = new FeedSettings("test", 45_454, "loopback", List.of(), new Uid(7), "mika", null);
-            MainWindow window = new MainWindow(stage, feed, settings, TestWindow.sameFeed(feed), PreferencesStore.inMemory(TestWindow.preferences().withDark(dark)), false, AppClock.SYSTEM);
+            MainWindow window = new MainWindow(stage, feed, settings, TestWindow.sameFeed(feed), PreferencesStore.inMemory(TestWindow.preferences().withDark(dark)), false, VirtualTime.clock());
             Color ground = (Color) window.scene().getFill();
             assertThat(ground.getBrightness()).isBetween(dark ? 0 : 0.9, dark ? 0.2 : 1);
             assertThat(((Region) window.scene().getRoot()).getBackground().getFills().get(0).getFill()).isEqualTo(ground);

@@ -3,6 +3,7 @@ package org.gavel.desktop.shell;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.concurrent.Callable;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -78,6 +79,27 @@ class ToastsTest {
                 window.window().withdraw(outbid);
                 assertThat(window.window().scene().getRoot().lookupAll(".toast-title")).singleElement().extracting(title -> ((Label) title).getText()).isEqualTo("Another");
             });
+        }
+    }
+
+    @Test
+    void shouldStayForSixSecondsOrForTwelveIfItOffersAnAction() {
+        try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3))) {
+            TestWindow.run(() -> {
+                window.window().open(ScreenId.AUCTIONS);
+                window.window().notify(Notice.of("Plain", "news"));
+                window.window().notify(Notice.warning("Outbid", "noa bids 70.00").withAction("Bid again", () -> { }));
+            });
+            Callable<List<String>> titles = () -> window.window().scene().getRoot().lookupAll(".toast-title").stream().map(title -> ((Label) title).getText()).toList();
+
+            TestWindow.pass(5_900);
+            assertThat(TestWindow.call(titles)).containsExactly("Plain", "Outbid");
+            TestWindow.pass(300);
+            assertThat(TestWindow.call(titles)).containsExactly("Outbid");
+            TestWindow.pass(5_700);
+            assertThat(TestWindow.call(titles)).containsExactly("Outbid");
+            TestWindow.pass(300);
+            assertThat(TestWindow.call(titles)).isEmpty();
         }
     }
 

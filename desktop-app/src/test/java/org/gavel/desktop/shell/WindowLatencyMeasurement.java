@@ -54,7 +54,7 @@ class WindowLatencyMeasurement {
         done = false;
         List<Long> tookNs = new ArrayList<>();
         List<Took> all = new ArrayList<>();
-        try (TestWindow window = TestWindow.open(feed, TestWindow.preferences().withReducedMotion(false), 1_600, 1_000)) {
+        try (TestWindow window = TestWindow.openInRealTime(feed, TestWindow.preferences().withReducedMotion(false), 1_600, 1_000)) {
             TestWindow.await("all nodes", () -> window.window().view().get().nodes().size() == nodes);
             ThreadTimes times = new ThreadTimes();
             Node figure = window.find(Ids.Cluster.node(Statuses.uid(WATCHED)), Node.class);

@@ -35,7 +35,7 @@ class WindowLoadMeasurement {
     void measure() {
         FakeFeed feed = FakeFeed.ringOf(NODES);
         Crowd crowd = new Crowd(feed, NODES, EVENTS_PER_S);
-        try (TestWindow window = TestWindow.open(feed, TestWindow.preferences().withReducedMotion(false), 1_600, 1_000)) {
+        try (TestWindow window = TestWindow.openInRealTime(feed, TestWindow.preferences().withReducedMotion(false), 1_600, 1_000)) {
             TestWindow.await("all nodes", () -> window.window().view().get().nodes().size() == NODES);
             TestWindow.run(this::countFrames);
             drive(crowd, WARM_MS);

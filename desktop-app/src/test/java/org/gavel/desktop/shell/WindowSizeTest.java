@@ -2,8 +2,6 @@ package org.gavel.desktop.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import javafx.animation.Animation;
-import javafx.animation.PauseTransition;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Rectangle2D;
@@ -12,6 +10,7 @@ import javafx.scene.layout.Pane;
 import javafx.stage.Stage;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.testing.FakeFeed;
+import org.gavel.desktop.testing.ManualClock;
 import org.gavel.desktop.testing.TestWindow;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("ci")
 class WindowSizeTest {
+    private final ManualClock clock = new ManualClock();
     private final ObjectProperty<Preferences> preferences = new SimpleObjectProperty<>(TestWindow.preferences());
 
     @Test
@@ -32,7 +32,7 @@ class WindowSizeTest {
                 Stage next = new Stage();
                 next.setScene(new Scene(new Pane(), 900, 700));
                 preferences.set(preferences.get().withPlace("1000x720+20+30"));
-                WindowSize.keep(next, preferences);
+                WindowSize.keep(next, preferences, clock);
                 assertThat(WindowPlace.of(next))
                         .isEqualTo("1000x720+20+30")
                         .isNotEqualTo(WindowPlace.of(window.stage()));
@@ -64,20 +64,17 @@ class WindowSizeTest {
         TestWindow.open(FakeFeed.ringOf(1)).close();
         preferences.set(preferences.get().withPlace("900x700+20+30"));
         for (boolean changed : new boolean[] {false, true}) {
-            Stage shown = TestWindow.call(() -> {
+            TestWindow.run(() -> {
                 Stage stage = stage();
-                WindowSize.keep(stage, preferences);
+                WindowSize size = WindowSize.keep(stage, preferences, clock);
                 stage.setWidth(1_000);
                 stage.show();
-                return stage;
+                clock.advance(WindowSize.REST_MS);
+                size.settle();
+                stage.setWidth(changed ? 1_100 : 1_000);
+                stage.hide();
             });
-            PauseTransition atRest = new PauseTransition(WindowSize.REST.multiply(2));
-            TestWindow.run(atRest::play);
-            TestWindow.await("the window is at rest", () -> atRest.getStatus() == Animation.Status.STOPPED);
-            TestWindow.run(() -> {
-                shown.setWidth(changed ? 1_100 : 1_000);
-                shown.hide();
-            });
+
             assertThat(preferences.get().place()).isEqualTo(changed ? "1100x700+20+30" : "900x700+20+30");
         }
     }
@@ -85,19 +82,30 @@ class WindowSizeTest {
     @Test
     void shouldRestoreTheSizeAfterALateWindowManagerResetsIt() {
         TestWindow.open(FakeFeed.ringOf(1)).close();
-        Stage stage = TestWindow.call(() -> {
-            Stage shown = new Stage();
+        Stage shown = TestWindow.call(Stage::new);
+        WindowSize size = TestWindow.call(() -> {
             shown.setScene(new Scene(new Pane(), 900, 700));
             shown.setMinWidth(400);
             shown.setMinHeight(300);
-            WindowSize.keep(shown, preferences);
+            WindowSize kept = WindowSize.keep(shown, preferences, clock);
             shown.show();
             shown.setWidth(400);
             shown.setHeight(300);
-            return shown;
+            return kept;
         });
-        TestWindow.await("its size", () -> stage.getWidth() == 900 && stage.getHeight() == 700);
-        assertThat(TestWindow.call(stage::isShowing)).isTrue();
-        TestWindow.run(stage::close);
+        TestWindow.await("the scene has shrunk", () -> shown.getScene().getWidth() == 400);
+
+        TestWindow.run(() -> {
+            clock.advance(WindowSize.REST_MS - 1);
+            size.settle();
+            assertThat(shown.getWidth()).as("before the bounds are at rest").isEqualTo(400);
+            clock.advance(1);
+            size.settle();
+
+            assertThat(shown.getWidth()).isEqualTo(900);
+            assertThat(shown.getHeight()).isEqualTo(700);
+            assertThat(shown.isShowing()).isTrue();
+            shown.close();
+        });
     }
 }

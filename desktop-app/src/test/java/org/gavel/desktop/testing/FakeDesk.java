@@ -13,7 +13,6 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.layout.StackPane;
-import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Feeds;
@@ -57,7 +56,7 @@ public final class FakeDesk {
 
     public Desk desk() {
         return proxy(Desk.class, (proxy, method, arguments) -> switch (method.getName()) {
-            case "clock" -> AppClock.SYSTEM;
+            case "clock" -> VirtualTime.clock();
             case "house" -> house;
             case "phones" -> phones;
             case "overlays" -> overlays;

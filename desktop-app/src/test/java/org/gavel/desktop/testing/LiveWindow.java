@@ -38,7 +38,7 @@ public final class LiveWindow implements AutoCloseable {
         settings = new FeedSettings(CLUSTER, NodeProcesses.freePort(), "loopback", List.of(), BIDDER, "mika", null);
         nodes = new LocalNodes(JvmLauncher.current(), CLUSTER, settings.port(), true, null);
         feed = LiveFeed.open(settings, nodes, history);
-        window = TestWindow.open(feed, settings, TestWindow.sameFeed(feed), TestWindow.preferences(), false);
+        window = TestWindow.openInRealTime(feed, settings, TestWindow.preferences(), 1_200, 780);
     }
 
     /** With so many nodes, which are on their way. */

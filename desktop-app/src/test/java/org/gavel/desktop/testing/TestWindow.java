@@ -2,9 +2,13 @@ package org.gavel.desktop.testing;
 
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import javafx.animation.AnimationTimer;
 import javafx.application.Platform;
 import javafx.stage.Stage;
+import javafx.stage.Window;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedSettings;
@@ -12,12 +16,13 @@ import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.model.preferences.PreferencesStore;
 import org.gavel.desktop.shell.FeedSource;
 import org.gavel.desktop.shell.MainWindow;
+import org.gavel.desktop.shell.Pump;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.testing.Eventually;
 import org.testfx.api.FxToolkit;
 import org.testfx.util.WaitForAsyncUtils;
 
-/** A window on a feed of the test's choice, with reduced motion. Opened and closed by the test. */
+/** A window on a feed of the test's choice, with reduced motion and on {@link VirtualTime}. Opened and closed by the test. */
 public final class TestWindow implements AutoCloseable {
     private static final FeedSettings SETTINGS = new FeedSettings("test", 45_454, "loopback", List.of(), new Uid(7), "mika", null);
 
@@ -49,8 +54,21 @@ public final class TestWindow implements AutoCloseable {
         return open(feed, settings, source, preferences, readOnly, 1_200, 780);
     }
 
+    /** Opens a window on the system's clock, for real nodes and for measurements. */
+    public static TestWindow openInRealTime(ClusterFeed feed, Preferences preferences, int width, int height) {
+        return openInRealTime(feed, SETTINGS, preferences, width, height);
+    }
+
+    static TestWindow openInRealTime(ClusterFeed feed, FeedSettings settings, Preferences preferences, int width, int height) {
+        return show(stage -> new MainWindow(stage, feed, settings, sameFeed(feed), PreferencesStore.inMemory(preferences), false, AppClock.SYSTEM), width, height);
+    }
+
     /** Of this size from the start: Monocle does not like a window that changes its size while it draws. */
     public static TestWindow open(ClusterFeed feed, FeedSettings settings, FeedSource source, Preferences preferences, boolean readOnly, int width, int height) {
+        return show(stage -> new MainWindow(stage, feed, settings, source, PreferencesStore.inMemory(preferences), readOnly, VirtualTime.clock()), width, height);
+    }
+
+    private static TestWindow show(Function<Stage, MainWindow> create, int width, int height) {
         try {
             FxToolkit.registerPrimaryStage();
         } catch (TimeoutException e) {
@@ -58,7 +76,7 @@ public final class TestWindow implements AutoCloseable {
         }
         return call(() -> {
             Stage stage = new Stage();
-            MainWindow window = new MainWindow(stage, feed, settings, source, PreferencesStore.inMemory(preferences), readOnly, AppClock.SYSTEM);
+            MainWindow window = create.apply(stage);
             Tooltips.suppressIn(window.scene());
             stage.setWidth(width);
             stage.setHeight(height);
@@ -108,15 +126,61 @@ public final class TestWindow implements AutoCloseable {
         });
     }
 
-    /** Waits until it holds, asked on the FX thread. What it asks for may not be in the window yet. */
+    /** Lets virtual time pass until it holds, asked on the FX thread. What it asks for may not be in the window yet. */
     public static void await(String what, Callable<Boolean> condition) {
-        Eventually.USUALLY.holds(() -> what + "; the windows show: " + call(ShownTexts::ofAllWindows), () -> call(() -> {
+        Eventually.USUALLY.holds(() -> what + "; the windows show: " + call(ShownTexts::ofAllWindows), () -> {
+            if (holds(condition)) {
+                return true;
+            }
+            awaitFrame();
+            for (int ticks = 0; !holds(condition); ticks++) {
+                if (ticks == VirtualTime.TICKS_PER_LOOK || !VirtualTime.clock().isInUse()) {
+                    return false;
+                }
+                tick();
+            }
+            return true;
+        });
+    }
+
+    /** Lets this much virtual time pass, and then draws a frame. */
+    public static void pass(long ms) {
+        for (long passedMs = 0; passedMs < ms; passedMs += Pump.PERIOD_MS) {
+            tick();
+        }
+        awaitFrame();
+    }
+
+    /** Lays out what a tick has brought, because the screen's frames cannot keep up with virtual time. */
+    private static void tick() {
+        VirtualTime.tick();
+        run(() -> List.copyOf(Window.getWindows()).forEach(shown -> {
+            shown.getScene().getRoot().applyCss();
+            shown.getScene().getRoot().layout();
+        }));
+    }
+
+    /** JavaFX moves the focus and runs animations only in a frame. */
+    private static void awaitFrame() {
+        CompletableFuture<Void> drawn = new CompletableFuture<>();
+        run(() -> new AnimationTimer() {
+            @Override
+            public void handle(long pulseNs) {
+                stop();
+                drawn.complete(null);
+            }
+        }.start());
+        WaitForAsyncUtils.waitFor(drawn);
+    }
+
+    private static boolean holds(Callable<Boolean> condition) {
+        return call(() -> {
             try {
                 return condition.call();
             } catch (AssertionError missing) {
                 return false;
             }
-        }));
+        });
     }
 
     /** The node with this id, wherever in the window. */

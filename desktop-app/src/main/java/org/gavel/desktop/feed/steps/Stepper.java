@@ -62,7 +62,7 @@ public final class Stepper {
     }
 
     public List<DatagramView> datagrams() {
-        return transits.all().stream().map(reader::read).toList();
+        return ofLinks().stream().map(reader::read).toList();
     }
 
     public PausedInstant instant(StepReport report, boolean canGoBack) {
@@ -135,10 +135,15 @@ public final class Stepper {
 
     private Map<Long, DatagramView> inFlight(Map<Long, DatagramView> known) {
         Map<Long, DatagramView> flying = new LinkedHashMap<>();
-        for (Transit transit : transits.all()) {
+        for (Transit transit : ofLinks()) {
             flying.put(transit.id(), known.containsKey(transit.id()) ? known.get(transit.id()) : reader.read(transit));
         }
         return flying;
+    }
+
+    /** Leaves out the surveys of a client that has found no node, which are no part of the cluster's protocols. */
+    private List<Transit> ofLinks() {
+        return transits.all().stream().filter(transit -> !transit.isSurvey()).toList();
     }
 
     private static Stream<DatagramView> missing(Map<Long, DatagramView> these, Map<Long, DatagramView> from) {

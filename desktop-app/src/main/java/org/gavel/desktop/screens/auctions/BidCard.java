@@ -6,6 +6,7 @@ import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.screens.bidform.BidForm;
@@ -20,7 +21,7 @@ import org.gavel.desktop.ui.Visibility;
 
 /** The controls of the card beside the ring. */
 final class BidCard extends VBox {
-    private final ItemSummary summary = new ItemSummary("ring-bid");
+    private final ItemSummary summary;
     private final BidForm form;
 
     @FXML
@@ -32,7 +33,8 @@ final class BidCard extends VBox {
     @FXML
     private Button action;
 
-    BidCard(BidForm form) {
+    BidCard(BidForm form, AppClock clock) {
+        summary = new ItemSummary("ring-bid", clock);
         this.form = form;
         Fxml.loadInto(this, "bid-card.fxml");
         getStylesheets().add(BiddingStyles.stylesheet());

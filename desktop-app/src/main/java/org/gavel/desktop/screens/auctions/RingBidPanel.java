@@ -45,7 +45,7 @@ final class RingBidPanel implements BidPanel {
         photos = new PublishedPhotos(desk);
         bidding = senders.apply(desk);
         form = bidding.newForm();
-        card = new BidCard(form);
+        card = new BidCard(form, desk.clock());
         desk.view().addListener((property, was, now) -> showRecording());
         desk.selectedAuction().addListener((property, was, now) -> showRecording());
         return card;

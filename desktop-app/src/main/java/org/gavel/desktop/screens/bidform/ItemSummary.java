@@ -1,24 +1,24 @@
 package org.gavel.desktop.screens.bidform;
 
-import javafx.animation.ScaleTransition;
-import javafx.animation.Transition;
-import javafx.animation.TranslateTransition;
+import java.util.function.DoubleConsumer;
 import javafx.fxml.FXML;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
-import javafx.util.Duration;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.Motion;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
 import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The top of a detail panel: an item's picture, price, time and status. Being outbid and winning are animated. */
 public final class ItemSummary extends VBox {
-    private static final Duration SHAKE = Duration.millis(70);
-    private static final int SHAKES = 6;
+    private static final long SHAKE_MS = 140;
+    private static final int SHAKES = 3;
     private static final double SHAKE_PX = 6;
-    private static final Duration SWELL = Duration.millis(220);
+    private static final long SWELL_MS = 440;
+    private static final int SWELLS = 2;
     private static final double SWELL_BY = 0.06;
 
     @FXML
@@ -54,11 +54,13 @@ public final class ItemSummary extends VBox {
     @FXML
     private FontIcon statusIcon;
 
+    private final AppClock clock;
     private ItemView shown;
-    private Transition moment;
+    private Motion moment;
 
     /** @param idPrefix starts the IDs of the parts, such as lot-title and lot-price */
-    public ItemSummary(String idPrefix) {
+    public ItemSummary(String idPrefix, AppClock clock) {
+        this.clock = clock;
         Fxml.loadInto(this, "item-summary.fxml");
         label.setId(idPrefix + "-label");
         title.setId(idPrefix + "-title");
@@ -122,26 +124,22 @@ public final class ItemSummary extends VBox {
 
     private void mark(Badge badge) {
         if (moment != null) {
-            moment.jumpTo(Duration.ZERO);
-            moment.stop();
+            moment.finish();
         }
         if (badge == Badge.OUTBID) {
-            TranslateTransition shake = new TranslateTransition(SHAKE, status);
-            shake.setFromX(0);
-            shake.setToX(SHAKE_PX);
-            play(shake, SHAKES);
+            swing(SHAKE_MS, SHAKES, reach -> status.setTranslateX(SHAKE_PX * reach));
         } else if (badge == Badge.WON) {
-            ScaleTransition swell = new ScaleTransition(SWELL, status);
-            swell.setByX(SWELL_BY);
-            swell.setByY(SWELL_BY);
-            play(swell, 4);
+            swing(SWELL_MS, SWELLS, reach -> {
+                status.setScaleX(1 + SWELL_BY * reach);
+                status.setScaleY(1 + SWELL_BY * reach);
+            });
         }
     }
 
-    private void play(Transition transition, int cycles) {
-        moment = transition;
-        moment.setAutoReverse(true);
-        moment.setCycleCount(cycles);
+    /** Moves from rest to the full reach and back, this many times. */
+    private void swing(long periodMs, int times, DoubleConsumer pose) {
+        moment = new Motion(
+                clock, periodMs * times, share -> pose.accept((1 - Math.cos(2 * Math.PI * times * share)) / 2));
         moment.play();
     }
 }

@@ -31,7 +31,7 @@ final class ElectionPlayer {
     /** A recording at its highest speed advances less than this in one frame, so a longer stride is a jump. */
     static final long JUMP_MS = 3_000;
 
-    /** A finished election that has waited this long for its turn gets only its result card. */
+    /** A finished election that has waited this long for its turn gets only its last step and its result card. */
     static final long WAIT_MAX_MS = 15_000;
 
     /** Steps hurry once the present has been waiting for this long, measured at normal pace. */
@@ -97,7 +97,11 @@ final class ElectionPlayer {
         if (jumped) {
             dismissOutcome();
         }
-        queue.removeIf(playback -> keepsUp && isWaiting(playback) && playback.waitFor(passedMs) > WAIT_MAX_MS);
+        for (Playback playback : queue) {
+            if (keepsUp && isWaiting(playback) && playback.waitFor(passedMs) > WAIT_MAX_MS) {
+                playback.goTo(playback.script().steps().size() - 1);
+            }
+        }
         admit(view);
         if (view.power().isCut() && view.alive() == 0) {
             // No election matters while no node runs, and the nodes elect again when they start.
@@ -248,7 +252,11 @@ final class ElectionPlayer {
 
     private void conclude(ElectionScript script) {
         settled.put(script.id(), true);
-        if (outcome == null || script.endedMs() >= outcome.script().endedMs()) {
+        // Steps end on their own result, even if another group's election was over later.
+        boolean wasPlayed = current != null && current.script() == script;
+        if (outcome == null
+                || script.endedMs() >= outcome.script().endedMs()
+                || wasPlayed && script.group() != outcome.script().group()) {
             outcome = new Outcome(script, instants.atEnd(script).orElse(latest));
             concludedMs = lastMs;
         }

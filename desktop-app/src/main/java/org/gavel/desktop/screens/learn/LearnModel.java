@@ -3,8 +3,8 @@ package org.gavel.desktop.screens.learn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Tick;
@@ -20,7 +20,7 @@ import org.gavel.protocol.identity.Uid;
  * not use JavaFX.
  */
 final class LearnModel implements AutoCloseable {
-    private final LongSupplier seeds;
+    private final AppClock clock;
     private final List<LessonView> visited = new ArrayList<>();
     private final Results results = new Results();
     private Lesson lesson;
@@ -31,19 +31,15 @@ final class LearnModel implements AutoCloseable {
     /** How many pages the student has gone back from the current one. */
     private int back;
 
-    /**
-     * Creates a model with no lesson open.
-     *
-     * @param seeds supplies a new seed for each run
-     */
-    LearnModel(LongSupplier seeds) {
-        this.seeds = seeds;
+    LearnModel(AppClock clock) {
+        this.clock = clock;
     }
 
+    /** Starts a lesson. The time is its seed, so that each run differs. */
     void open(Lesson chosen) {
         close();
         lesson = chosen;
-        run = new LessonRun(chosen, seeds.getAsLong());
+        run = new LessonRun(chosen, clock.elapsedNs(), clock);
     }
 
     Supplier<ClusterFeed> copyFor(Uid bidder, String name) {

@@ -50,7 +50,7 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     private Path file;
 
     public LearnScreen(AppClock clock) {
-        model = new LearnModel(clock::elapsedNs);
+        model = new LearnModel(clock);
         ring = new LessonRing(clock);
         page = new PageCard(model, this);
         rule = new RulePage(this, clock);

@@ -8,6 +8,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.desktop.feed.FeedFrame;
@@ -34,6 +35,7 @@ final class LessonRun implements AutoCloseable {
     private static final Uid WATCHER_UID = new Uid(1);
     private static final long COPY_TIMEOUT_S = 30;
 
+    private final AppClock clock;
     private final long seed;
     private final LessonPlayer player;
     /** A page with a ring of its own replaces the feed, from the old feed's thread. */
@@ -47,7 +49,8 @@ final class LessonRun implements AutoCloseable {
     private ClusterModel model;
     private SimulatedFeed modelled;
 
-    LessonRun(Lesson lesson, long seed) {
+    LessonRun(Lesson lesson, long seed, AppClock clock) {
+        this.clock = clock;
         this.seed = seed;
         player = new LessonPlayer(lesson, seed, new FeedSimulator());
         player.begin();
@@ -79,7 +82,7 @@ final class LessonRun implements AutoCloseable {
         if (feed != null) {
             feed.close();
         }
-        feed = SimulatedFeed.open(seed, 0, WATCHER_UID, WATCHER);
+        feed = SimulatedFeed.open(clock, seed, 0, WATCHER_UID, WATCHER);
         feed.stage(start);
     }
 
@@ -174,7 +177,7 @@ final class LessonRun implements AutoCloseable {
                 new CompletableFuture<Consumer<World>>().orTimeout(COPY_TIMEOUT_S, TimeUnit.SECONDS);
         onSimulationThread(() -> repetition.complete(player.repetition()));
         return () -> {
-            SimulatedFeed copy = SimulatedFeed.openPaused(seed, repetition.join(), WATCHER_UID, WATCHER);
+            SimulatedFeed copy = SimulatedFeed.openPaused(clock, seed, repetition.join(), WATCHER_UID, WATCHER);
             copy.introduce(bidder, name);
             return copy;
         };

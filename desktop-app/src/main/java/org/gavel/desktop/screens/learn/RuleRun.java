@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.learn;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import org.gavel.desktop.feed.AppClock;
+import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
@@ -39,9 +40,7 @@ final class RuleRun implements AutoCloseable {
     RuleRun(BrokenRule rule, AppClock clock) {
         this.clock = clock;
         this.rule = rule;
-        Thread search = new Thread(this::search, "rule-search");
-        search.setDaemon(true);
-        search.start();
+        Background.run(this::search);
     }
 
     private void search() {

@@ -1,13 +1,13 @@
 package org.gavel.desktop.screens.ring;
 
-import javafx.animation.Transition;
+import java.util.function.DoubleConsumer;
+import javafx.animation.Interpolator;
 import javafx.geometry.Point2D;
 import javafx.scene.Node;
-import javafx.util.Duration;
 
 /** Moves a figure, which is already laid out at its new place, there from its old one. It goes round the middle. */
-final class Glide extends Transition {
-    static final Duration DURATION = Duration.millis(400);
+final class Glide implements DoubleConsumer {
+    static final long DURATION_MS = 400;
 
     private final Node figure;
     private final Point2D from;
@@ -17,12 +17,11 @@ final class Glide extends Transition {
         this.figure = figure;
         this.from = from.subtract(centre);
         this.to = to.subtract(centre);
-        setCycleDuration(DURATION);
-        interpolate(0);
     }
 
     @Override
-    protected void interpolate(double done) {
+    public void accept(double share) {
+        double done = share >= 1 ? 1 : Interpolator.EASE_BOTH.interpolate(0.0, 1.0, share);
         double start = Math.atan2(from.getY(), from.getX());
         double turn = Math.IEEEremainder(Math.atan2(to.getY(), to.getX()) - start, 2 * Math.PI);
         double angle = start + turn * done;

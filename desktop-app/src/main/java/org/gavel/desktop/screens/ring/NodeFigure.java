@@ -8,9 +8,11 @@ import javafx.scene.AccessibleRole;
 import javafx.scene.Group;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.MouseButton;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Motion;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.protocol.identity.Uid;
 
@@ -26,15 +28,17 @@ public final class NodeFigure extends Group {
     /** A larger ring has room only for IDs. */
     private static final int NAMED_MAX = 48;
 
+    private final AppClock clock;
     private final NodeShape shape;
     private final NodeLabel label;
     private Tooltip tooltip;
-    private Glide glide;
+    private Motion glide;
     private NodeView shown;
     private Kind kind;
     private boolean named;
 
-    NodeFigure(Uid uid, Consumer<Uid> select, Consumer<Uid> restart) {
+    NodeFigure(Uid uid, AppClock clock, Consumer<Uid> select, Consumer<Uid> restart) {
+        this.clock = clock;
         shape = new NodeShape(uid.shortForm());
         label = new NodeLabel(RingPane.restartId(uid), () -> restart.accept(uid));
         setId(Ids.Cluster.node(uid));
@@ -83,7 +87,10 @@ public final class NodeFigure extends Group {
         setLayoutX(to.getX());
         setLayoutY(to.getY());
         if (gliding && shown != null && !from.equals(to)) {
-            glide = new Glide(this, new Point2D(layout.centreX(), layout.centreY()), from, to);
+            glide = new Motion(
+                    clock,
+                    Glide.DURATION_MS,
+                    new Glide(this, new Point2D(layout.centreX(), layout.centreY()), from, to));
             glide.play();
         }
         shape.setRadius(layout.nodeRadius());
@@ -98,10 +105,8 @@ public final class NodeFigure extends Group {
     /** Ends a glide at its destination. */
     void rest() {
         if (glide != null) {
-            glide.stop();
+            glide.finish();
             glide = null;
-            setTranslateX(0);
-            setTranslateY(0);
         }
     }
 

@@ -10,9 +10,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import javafx.animation.AnimationTimer;
-import javafx.animation.KeyFrame;
-import javafx.animation.KeyValue;
-import javafx.animation.Timeline;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
@@ -36,6 +33,7 @@ import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Motion;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
@@ -88,7 +86,7 @@ public final class RingPane extends Pane {
 
     private final ObjectProperty<OnShow> onShow = new SimpleObjectProperty<>(new OnShow(Set.of(), Set.of()));
     /** The arrows appear while the nodes glide to the places that they join. */
-    private final Timeline fade = new Timeline(new KeyFrame(Glide.DURATION, new KeyValue(links.opacityProperty(), 1)));
+    private final Motion fade;
 
     private final AnimationTimer timer = new AnimationTimer() {
         @Override
@@ -117,6 +115,7 @@ public final class RingPane extends Pane {
     public RingPane(Consumer<Uid> select, AppClock clock) {
         this.clock = clock;
         this.select = select;
+        fade = new Motion(clock, Glide.DURATION_MS, links::setOpacity);
         setId(Ids.Cluster.RING);
         getStyleClass().add("ring");
         getStylesheets().add(STYLE_SHEET);
@@ -199,8 +198,7 @@ public final class RingPane extends Pane {
     /** Ends everything that moves. The next view starts the animation again. */
     public void rest() {
         figures.values().forEach(NodeFigure::rest);
-        fade.stop();
-        links.setOpacity(1);
+        fade.finish();
 
         pulses.clear();
         bids.clear();
@@ -268,6 +266,8 @@ public final class RingPane extends Pane {
             bids.avoid(taken, names);
             probes.avoid(taken);
             tokens.avoid(names);
+            // A message that a label now covers must be hidden in this frame, not with the next tick.
+            move();
         }
     }
 
@@ -303,9 +303,7 @@ public final class RingPane extends Pane {
                     && getScene() != null
                     && Visibility.isVisible(this);
             if (gliding && !figures.isEmpty() && !room.sides().equals(now.sides())) {
-                links.setOpacity(0);
-
-                fade.playFromStart();
+                fade.play();
             }
             room = now;
             seat(gliding);
@@ -447,7 +445,7 @@ public final class RingPane extends Pane {
                         !seating.has(each.getKey()) && figureLayer.getChildren().remove(each.getValue()));
         for (Uid uid : seating.order()) {
             if (!figures.containsKey(uid)) {
-                figures.put(uid, new NodeFigure(uid, select, node -> restart.accept(node)));
+                figures.put(uid, new NodeFigure(uid, clock, select, node -> restart.accept(node)));
                 figureLayer.getChildren().add(figures.get(uid));
             }
             // The Tab key follows the order of the children.

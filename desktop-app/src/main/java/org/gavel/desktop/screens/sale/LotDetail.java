@@ -68,7 +68,7 @@ public final class LotDetail extends VBox {
         this.bids = bids;
         Fxml.loadInto(this, "lot-detail.fxml");
         body.setId(idPrefix + "-detail");
-        summary = new ItemSummary(idPrefix);
+        summary = new ItemSummary(idPrefix, desk.clock());
         form = bids.newForm();
         lotHistory = new HistoryPresenter(desk, history, chart);
         body.getChildren().addAll(0, desk.readOnly() ? List.of(summary, chart) : List.of(summary, form, chart));

@@ -6,6 +6,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
@@ -18,14 +19,14 @@ import org.junit.jupiter.api.Test;
 class EndAuctionTest {
     @Test
     void shouldWarnThatNoNodeIsIdleUntilTheSellerHasEndedTheAuction() {
-        SimulatedFeed feed = SimulatedFeed.open(1, 5, new Uid(7), "mika");
+        SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 1, 5, new Uid(7), "mika");
         feed.speed(10);
         try (TestWindow window = TestWindow.open(feed)) {
             TestWindow.await("five members", () -> {
                 var status = window.window().view().get().market().status();
                 return status != null && status.nodes().size() == 5;
             });
-            feed.house().start(StartRequest.of("lamp", 7_200_000)).join();
+            VirtualTime.answer(feed.house().start(StartRequest.of("lamp", 7_200_000)));
             TestWindow.run(window.window()::newAuction);
             Label room = window.find(Ids.Auctions.START_ROOM, Label.class);
             TestWindow.await("the warning", room::isVisible);

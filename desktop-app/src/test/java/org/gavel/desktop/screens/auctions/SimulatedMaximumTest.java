@@ -3,7 +3,6 @@ package org.gavel.desktop.screens.auctions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
@@ -11,6 +10,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.TextField;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.verification.simulation.World;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Uses the bid form of a single auction against the real rules. */
 @Tag("ci")
 class SimulatedMaximumTest {
-    private final SimulatedFeed feed = SimulatedFeed.open(7, 7, new Uid(7), "mika");
+    private final SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 7, 7, new Uid(7), "mika");
     private TestWindow window;
     private AuctionClient noa;
 
@@ -46,9 +46,8 @@ class SimulatedMaximumTest {
             noa = world.newClient("noa").client();
             return CompletableFuture.completedFuture(null);
         });
-        String item = feed.house()
-                .addItem(new NewItem(null, "Oak table", null, 10_00, 1_00, 80_00L, 90_00L))
-                .join()
+        String item = VirtualTime.answer(
+                        feed.house().addItem(new NewItem(null, "Oak table", null, 10_00, 1_00, 80_00L, 90_00L)))
                 .id();
         String id = ask(world -> world.newClient("seller").client().start(StartRequest.of(item, 600_000)))
                 .auctionId();
@@ -76,9 +75,7 @@ class SimulatedMaximumTest {
     private <T> T ask(Function<World, CompletableFuture<T>> request) {
         CompletableFuture<CompletableFuture<T>> answer = new CompletableFuture<>();
         feed.stage(world -> answer.complete(request.apply(world)));
-        return answer.thenCompose(Function.identity())
-                .orTimeout(60, TimeUnit.SECONDS)
-                .join();
+        return VirtualTime.answer(answer.thenCompose(Function.identity()));
     }
 
     private void send(String amount) {

@@ -22,6 +22,7 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.testing.LiveWindow;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.runtime.launcher.JvmFlags;
@@ -43,7 +44,7 @@ class FaultMenuTest {
 
     @Test
     void shouldCauseDrawAndEndEachFaultOnThreeSimulatedMachines() {
-        SimulatedFeed feed = SimulatedFeed.open(3, 0, new Uid(7), "mika");
+        SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 3, 0, new Uid(7), "mika");
         feed.stage(world -> {
             for (int i = 0; i < 6; i++) {
                 world.startNode(new Uid(0x1100_0000_0000_0000L * (i + 1)), "machine-" + i / 2);

@@ -15,6 +15,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.node.client.AuctionHouse;
@@ -62,6 +63,30 @@ final class FaultyCluster {
             this.items = List.of(items);
         }
     }
+
+    /** What can happen next. Those from {@link #PARTITION} on need a network without faults. */
+    enum Fault {
+        RESTART,
+        KILL,
+        KEEP_DOWN,
+        DAMAGE,
+        SHUT_DOWN,
+        POWER_OFF,
+        POWER_CUT,
+        FREEZE,
+        PARTITION,
+        MUTE,
+        DEAFEN,
+        ISOLATE,
+        LOSS,
+        DELAY,
+        UNPLUG
+    }
+
+    /** A partition is twice as likely as each other fault. */
+    private static final List<Fault> DRAWN = Stream.concat(Stream.of(Fault.values()), Stream.of(Fault.PARTITION))
+            .sorted()
+            .toList();
 
     final WatchedWorld watched;
     final World world;
@@ -131,22 +156,31 @@ final class FaultyCluster {
     /** Causes or ends one fault. Most faults hit the first auction, so that it often loses its quorum. */
     void next(Random random) {
         List<SimulatedNode> victims = victims(random);
+        cause(victims.isEmpty() ? Fault.RESTART : DRAWN.get(random.nextInt(DRAWN.size())), victims, random);
+    }
+
+    void cause(Fault fault, Random random) {
+        cause(fault, victims(random), random);
+    }
+
+    private void cause(Fault fault, List<SimulatedNode> victims, Random random) {
         List<Uid> side = uids(victims);
         List<Uid> others = others(side);
-        int choice = victims.isEmpty() ? 0 : random.nextInt(16);
+
         // The app cuts only the power of its own nodes, which no cable hides from it.
-        if (choice >= 8 && !isNetworkWhole() || choice == 6 && !unplugged.isEmpty()) {
+        if (fault.compareTo(Fault.PARTITION) >= 0 && !isNetworkWhole()
+                || fault == Fault.POWER_CUT && !unplugged.isEmpty()) {
             heal();
             return;
         }
-        switch (choice) {
-            case 0 ->
+        switch (fault) {
+            case RESTART ->
                 restart(world.nodes().stream()
                         .filter(node -> random.nextInt(4) > 0)
                         .toList());
-            case 1 -> stop("kill", victims, SimulatedNode::kill);
-            case 2 -> keepDown(victims);
-            case 3 -> {
+            case KILL -> stop("kill", victims, SimulatedNode::kill);
+            case KEEP_DOWN -> keepDown(victims);
+            case DAMAGE -> {
                 stop("kill", victims, SimulatedNode::kill);
                 // One damaged disk always leaves a remedy that loses nothing. OneAccountTest damages more.
                 if (damaged.isEmpty()) {
@@ -158,17 +192,17 @@ final class FaultyCluster {
                                     .toList()));
                 }
             }
-            case 4 -> stop("shut down", victims, SimulatedNode::terminate);
-            case 5 -> stop("power off", victims, SimulatedNode::powerOff);
-            case 6 -> cutPower();
-            case 7 -> freeze(victims, 3_000 + random.nextInt(22_000));
-            case 8, 9 -> inject("cut off", side, FaultPlans.partition(List.of(side, others), FOR_MS));
-            case 10 -> inject("mute", side, FaultPlans.oneWay(side, others, FOR_MS));
-            case 11 -> inject("deafen", side, FaultPlans.oneWay(others, side, FOR_MS));
-            case 12 -> inject("isolate", side, FaultPlans.each(side, InjectedFault.of(Kind.ISOLATE, FOR_MS)));
-            case 13 -> inject("loss at", side, FaultPlans.loss(side, 10 + random.nextInt(20), FOR_MS));
-            case 14 -> inject("delay at", side, FaultPlans.delay(side, 100, 50 + random.nextInt(300), FOR_MS));
-            default -> unplug(victims.get(0).machine());
+            case SHUT_DOWN -> stop("shut down", victims, SimulatedNode::terminate);
+            case POWER_OFF -> stop("power off", victims, SimulatedNode::powerOff);
+            case POWER_CUT -> cutPower();
+            case FREEZE -> freeze(victims, 3_000 + random.nextInt(22_000));
+            case PARTITION -> inject("cut off", side, FaultPlans.partition(List.of(side, others), FOR_MS));
+            case MUTE -> inject("mute", side, FaultPlans.oneWay(side, others, FOR_MS));
+            case DEAFEN -> inject("deafen", side, FaultPlans.oneWay(others, side, FOR_MS));
+            case ISOLATE -> inject("isolate", side, FaultPlans.each(side, InjectedFault.of(Kind.ISOLATE, FOR_MS)));
+            case LOSS -> inject("loss at", side, FaultPlans.loss(side, 10 + random.nextInt(20), FOR_MS));
+            case DELAY -> inject("delay at", side, FaultPlans.delay(side, 100, 50 + random.nextInt(300), FOR_MS));
+            case UNPLUG -> unplug(victims.get(0).machine());
         }
     }
 

@@ -24,6 +24,7 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
@@ -50,7 +51,7 @@ class FirstMinuteTest {
     }
 
     private void simulate() {
-        feed = SimulatedFeed.open(7, 7, new Uid(7), "mika");
+        feed = SimulatedFeed.open(VirtualTime.clock(), 7, 7, new Uid(7), "mika");
         feed.speed(SPEED);
         window = TestWindow.open(feed);
         awaitStep(ClusterIds.GUIDE_START, "offered");
@@ -158,7 +159,7 @@ class FirstMinuteTest {
 
     /** Opens the window on simulated nodes that pass for live ones, because only those ask for the bidder's name. */
     private void openWithoutAName(int width) {
-        feed = SimulatedFeed.open(7, 7, new Uid(7), "");
+        feed = SimulatedFeed.open(VirtualTime.clock(), 7, 7, new Uid(7), "");
         feed.speed(SPEED);
         ClusterFeed live = (ClusterFeed) Proxy.newProxyInstance(
                 getClass().getClassLoader(),

@@ -12,6 +12,7 @@ import org.gavel.desktop.export.PngFile;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +32,7 @@ class MachinesTest {
 
     @Test
     void shouldMarkAMachineWhoseNodesHaveAllFailed() throws IOException {
-        SimulatedFeed feed = SimulatedFeed.open(7, 0, new Uid(7), "mika");
+        SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 7, 0, new Uid(7), "mika");
         feed.stage(world -> {
             Random random = new Random(7);
             for (int i = 0; i < 7; i++) {

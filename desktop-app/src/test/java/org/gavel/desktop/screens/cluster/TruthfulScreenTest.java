@@ -2,9 +2,11 @@ package org.gavel.desktop.screens.cluster;
 
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,13 +43,24 @@ class TruthfulScreenTest {
     @ParameterizedTest
     @MethodSource("oneSeedOfEachShape")
     void shouldSayWhatIsTrueAndAdviseWhatHelps(long seed) {
+        play(seed, FAULTS, FaultyCluster::next);
+    }
+
+    @Tag("ci")
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "RESTART")
+    void shouldSayWhatIsTrueAfterEachKindOfFault(FaultyCluster.Fault fault) {
+        play(fault.ordinal(), 1, (cluster, random) -> cluster.cause(fault, random));
+    }
+
+    private static void play(long seed, int faults, BiConsumer<FaultyCluster, Random> nextFault) {
         FaultyCluster.Shape shape = FaultyCluster.Shape.values()[(int) (seed % FaultyCluster.Shape.values().length)];
         FaultyCluster cluster = new FaultyCluster(shape, seed);
         Random random = new Random(new SplittableRandom(seed).nextLong());
         WatchingUser user = new WatchingUser(cluster, random);
         try {
-            for (int i = 0; i < FAULTS; i++) {
-                cluster.next(random);
+            for (int i = 0; i < faults; i++) {
+                nextFault.accept(cluster, random);
                 switch (random.nextInt(4)) {
                     case 0 -> user.watch(200 + random.nextInt(4_000));
                     case 1 -> user.followAdvice();
@@ -63,7 +76,6 @@ class TruthfulScreenTest {
         }
     }
 
-    @Tag("ci")
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("furtherSeeds")
     @Tag("release")

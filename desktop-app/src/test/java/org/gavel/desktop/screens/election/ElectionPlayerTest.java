@@ -32,6 +32,8 @@ import org.gavel.protocol.wire.Succession;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("ci")
 class ElectionPlayerTest {
@@ -92,6 +94,33 @@ class ElectionPlayerTest {
         player.back();
         cluster.frame();
         assertThat(cluster.presented().tokens()).isNotEmpty().isEqualTo(view.tokens());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50, 0", "50, 700", "50, 1400", "450, 0", "450, 700", "450, 1400"})
+    void shouldEndEachOfTwoSimultaneousElectionsOnItsOwnResult(long frameMs, long laterMs) {
+        cluster.run(world -> world.startNodes(2).runUntil(world::isSettled, 30_000));
+        cluster.pass(12_000);
+        player.skipAll();
+        player.dismissOutcome();
+        cluster.slowDown(frameMs);
+        cluster.run(world -> {
+            world.run(laterMs);
+            List.of(world.active(auctionId), world.manager()).forEach(SimulatedNode::kill);
+            world.run(4_000);
+        });
+
+        List<String> results = new ArrayList<>();
+        for (int election = 0; election < 2; election++) {
+            cluster.until("steps are shown", player::isPresenting);
+            Playback played = playback();
+            cluster.until("they are over", () -> !player.current().equals(Optional.of(played)));
+            ElectionScript result = player.outcome().orElseThrow().script();
+            assertThat(result.id()).isEqualTo(played.script().id());
+            results.add(result.office());
+        }
+
+        assertThat(results).containsExactlyInAnyOrder("manager", "auctioneer");
     }
 
     @Test

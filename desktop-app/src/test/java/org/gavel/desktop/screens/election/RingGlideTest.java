@@ -8,7 +8,6 @@ import javafx.geometry.Point2D;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.layout.StackPane;
-import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.preferences.Preferences;
@@ -16,6 +15,7 @@ import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.shell.Pump;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.identity.Uid;
@@ -77,7 +77,7 @@ class RingGlideTest {
     }
 
     private RingPane openRing() {
-        RingPane pane = new RingPane(uid -> {}, AppClock.SYSTEM);
+        RingPane pane = new RingPane(uid -> {}, VirtualTime.clock());
         StackPane root = new StackPane(pane);
         root.getStyleClass().add("gavel");
         Scene scene = new Scene(root, 900, 600);

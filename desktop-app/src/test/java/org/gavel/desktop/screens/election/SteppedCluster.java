@@ -11,6 +11,7 @@ import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.shell.Pump;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.identity.Uid;
@@ -24,6 +25,7 @@ final class SteppedCluster implements AutoCloseable {
     private final SimulatedFeed feed;
     private final ClusterModel model = new ClusterModel();
     private long clockMs;
+    private long frameMs = Pump.PERIOD_MS;
     private final ElectionPlayer player = new ElectionPlayer(() -> clockMs);
     private UnaryOperator<FeedFrame> channel = UnaryOperator.identity();
     private Consumer<ClusterView> check = view -> {};
@@ -32,7 +34,7 @@ final class SteppedCluster implements AutoCloseable {
     /** Starts the nodes and waits until they agree on a manager. */
     SteppedCluster(long seed, int nodes) {
         this.seed = seed;
-        feed = SimulatedFeed.open(seed, 0, new Uid(7), "mika");
+        feed = SimulatedFeed.open(VirtualTime.clock(), seed, 0, new Uid(7), "mika");
         feed.paused(true);
         run(world -> {
             world.run(START_MS - world.nowMs());
@@ -83,30 +85,35 @@ final class SteppedCluster implements AutoCloseable {
 
     /** Lets the cluster and the player run for one frame. */
     void frame() {
-        run(world -> world.run(Pump.PERIOD_MS));
+        run(world -> world.run(frameMs));
         pausedFrame();
     }
 
     /** Lets only the player run for one frame, as while a simulation is paused. */
     void pausedFrame() {
-        clockMs += Pump.PERIOD_MS;
+        clockMs += frameMs;
         presented = player.present(model.absorb(channel.apply(feed.take())));
         check.accept(presented);
     }
 
     void pass(long ms) {
-        for (long passed = 0; passed < ms; passed += Pump.PERIOD_MS) {
+        for (long passed = 0; passed < ms; passed += frameMs) {
             frame();
         }
     }
 
     void until(String what, BooleanSupplier condition) {
-        for (long passed = 0; !condition.getAsBoolean(); passed += Pump.PERIOD_MS) {
+        for (long passed = 0; !condition.getAsBoolean(); passed += frameMs) {
             if (passed > LIMIT_MS) {
                 throw new AssertionError("seed " + seed + ": it never happened that " + what);
             }
             frame();
         }
+    }
+
+    /** Makes each later frame take this long, as on a busy machine. */
+    void slowDown(long newFrameMs) {
+        frameMs = newFrameMs;
     }
 
     /** Alters every frame on its way from the feed to the model. */

@@ -10,6 +10,7 @@ import javafx.scene.input.KeyCode;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
@@ -49,7 +50,7 @@ class SteppedElectionTest {
 
     @Test
     void shouldKeepTheGuideInFrontOfAHandoverInAStartingCluster() {
-        SimulatedFeed feed = SimulatedFeed.open(7, 3, new Uid(7), "mika");
+        SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 7, 3, new Uid(7), "mika");
         try (TestWindow window = TestWindow.open(feed)) {
             feed.speed(SimulatedFeed.SPEED_MAX);
             TestWindow.await(
@@ -67,7 +68,7 @@ class SteppedElectionTest {
 
     @Test
     void shouldCrownTheWinnerOnlyInTheLastStep() {
-        SimulatedFeed feed = SimulatedFeed.open(7, 3, new Uid(7), "mika");
+        SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 7, 3, new Uid(7), "mika");
         try (TestWindow window = TestWindow.open(feed)) {
             feed.speed(SimulatedFeed.SPEED_MAX);
             TestWindow.await(

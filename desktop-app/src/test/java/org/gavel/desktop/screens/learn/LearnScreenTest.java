@@ -16,6 +16,7 @@ import javafx.scene.text.Text;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
@@ -169,7 +170,7 @@ class LearnScreenTest {
 
     @Test
     void shouldNotShowTheStateOfAnotherSimulationAboveALesson() {
-        SimulatedFeed feed = SimulatedFeed.open(7, 0, new Uid(7), "mika");
+        SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 7, 0, new Uid(7), "mika");
         feed.paused(true);
         try (TestWindow window = TestWindow.open(feed)) {
             Label chip = window.find(Ids.MODE_CHIP, Label.class);

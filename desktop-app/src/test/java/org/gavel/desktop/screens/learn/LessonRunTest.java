@@ -2,13 +2,12 @@ package org.gavel.desktop.screens.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.screens.learn.lesson.LessonLibrary;
 import org.gavel.desktop.screens.learn.lesson.LessonView.State;
-import org.gavel.testing.Eventually;
+import org.gavel.desktop.testing.VirtualTime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,16 +19,13 @@ class LessonRunTest {
     private ClusterView view = ClusterView.EMPTY;
 
     private void await(LessonRun run, BooleanSupplier condition) {
-        Eventually.USUALLY.holds(() -> "the lesson continues from " + view, () -> {
-            view = run.tick().view();
-            return condition.getAsBoolean();
-        });
+        VirtualTime.sees("the lesson continues", () -> view = run.tick().view(), seen -> condition.getAsBoolean());
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2})
-    void shouldCountTheMessagesOfASimulatedElectionExactly(long seed) throws TimeoutException {
-        try (LessonRun run = new LessonRun(LessonLibrary.builtIn("01-largest-uid.md"), seed)) {
+    void shouldCountTheMessagesOfASimulatedElectionExactly(long seed) {
+        try (LessonRun run = new LessonRun(LessonLibrary.builtIn("01-largest-uid.md"), seed, VirtualTime.clock())) {
             run.allowFrames(Integer.MAX_VALUE);
             await(run, () -> run.view().state() == State.READING);
             run.next();
@@ -51,8 +47,8 @@ class LessonRunTest {
     }
 
     @Test
-    void shouldShowNodesWithoutPowerAsSwitchedOff() throws TimeoutException {
-        try (LessonRun run = new LessonRun(LessonLibrary.builtIn("10-power-cut.md"), 1)) {
+    void shouldShowNodesWithoutPowerAsSwitchedOff() {
+        try (LessonRun run = new LessonRun(LessonLibrary.builtIn("10-power-cut.md"), 1, VirtualTime.clock())) {
             run.allowFrames(Integer.MAX_VALUE);
             await(run, () -> run.view().state() == State.READING);
             run.next();

@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import javafx.scene.control.Button;
 import javafx.scene.control.ScrollPane;
-import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.LogCell;
@@ -21,6 +20,7 @@ import org.gavel.desktop.screens.learn.lesson.Diagram.Row;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Tone;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
@@ -40,7 +40,7 @@ class RuleRunTest {
     @Test
     void shouldMarkTheLostBidInReplicasAndMessages() {
         RuleFinding found = new RuleSearch(RULE, seed -> {}).repeat(2);
-        ReplayFeed replay = ReplayFeed.of("lost", found.broken().recording(), AppClock.SYSTEM);
+        ReplayFeed replay = ReplayFeed.of("lost", found.broken().recording(), VirtualTime.clock());
         replay.play(false);
         replay.seek(replay.endMs());
         FeedFrame frame = replay.take();

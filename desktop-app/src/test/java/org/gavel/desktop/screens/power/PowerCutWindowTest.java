@@ -13,6 +13,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Visibility;
@@ -56,16 +57,15 @@ class PowerCutWindowTest {
 
     @Test
     void shouldStopTheCountdownRestoreThePowerAndCountTheBidsThatWereKept() {
-        SimulatedFeed feed = SimulatedFeed.open(7, NODES, new Uid(7), "mika");
+        SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 7, NODES, new Uid(7), "mika");
         feed.speed(SimulatedFeed.SPEED_MAX);
         window = TestWindow.open(feed);
         see("one ring", view -> view.alive() == NODES && view.leaders().agreed());
-        String auctionId = feed.house()
-                .start(new StartRequest("lamp", 3_600_000, null, null, null, true))
-                .join()
+        String auctionId = VirtualTime.answer(
+                        feed.house().start(new StartRequest("lamp", 3_600_000, null, null, null, true)))
                 .auctionId();
-        feed.house().bid(auctionId, 5_000, null).join();
-        feed.house().bid(auctionId, 6_000, null).join();
+        VirtualTime.answer(feed.house().bid(auctionId, 5_000, null));
+        VirtualTime.answer(feed.house().bid(auctionId, 6_000, null));
         see(
                 "both bids",
                 view -> view.group(auctionId).filter(group -> group.bids() == 2).isPresent());

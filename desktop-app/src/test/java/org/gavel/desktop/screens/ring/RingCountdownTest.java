@@ -6,13 +6,13 @@ import java.util.List;
 import javafx.scene.Scene;
 import javafx.scene.layout.StackPane;
 import javafx.scene.text.Text;
-import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.monitor.NodeStatus.LogStatus;
 import org.junit.jupiter.api.Test;
@@ -33,7 +33,7 @@ class RingCountdownTest {
     }
 
     private static String drawnClock(ClusterView view, TestWindow window) {
-        RingPane ring = new RingPane(uid -> {}, AppClock.SYSTEM);
+        RingPane ring = new RingPane(uid -> {}, VirtualTime.clock());
         ring.dress(14, true);
         // JavaFX leaves a request that is made during a layout pass pending, and does not tell the ancestors.
         StackPane card = new StackPane(ring) {

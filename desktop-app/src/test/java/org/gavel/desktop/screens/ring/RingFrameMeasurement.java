@@ -12,6 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import javafx.animation.AnimationTimer;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.testing.FakeFeed;
@@ -43,7 +44,8 @@ class RingFrameMeasurement {
     @ValueSource(ints = {100, 7})
     void measure(int nodes) {
         FakeFeed feed = FakeFeed.ringOf(nodes);
-        try (TestWindow window = TestWindow.open(feed, TestWindow.preferences().withReducedMotion(false), 1_440, 900)) {
+        try (TestWindow window =
+                TestWindow.openInRealTime(feed, TestWindow.preferences().withReducedMotion(false), 1_440, 900)) {
             drive(feed, nodes, WARM_MS);
             TestWindow.run(this::countFrames);
             List<Long> before = THREADS.stream().map(this::cpuNs).toList();
@@ -58,8 +60,9 @@ class RingFrameMeasurement {
     @Test
     void measureAnElection() {
         int nodes = SimulatedFeed.NODES_MAX;
-        SimulatedFeed feed = SimulatedFeed.open(7, nodes, new Uid(7), "mika");
-        try (TestWindow window = TestWindow.open(feed, TestWindow.preferences().withReducedMotion(false), 1_440, 900)) {
+        SimulatedFeed feed = SimulatedFeed.open(AppClock.SYSTEM, 7, nodes, new Uid(7), "mika");
+        try (TestWindow window =
+                TestWindow.openInRealTime(feed, TestWindow.preferences().withReducedMotion(false), 1_440, 900)) {
             Scene scene = window.window().scene();
             TestWindow.await("all nodes agree", () -> {
                 ClusterView view = window.window().view().get();

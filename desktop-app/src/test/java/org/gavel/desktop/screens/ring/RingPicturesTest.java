@@ -23,7 +23,6 @@ import javafx.scene.shape.Polyline;
 import javafx.scene.shape.Shape;
 import javafx.scene.text.Text;
 import org.gavel.desktop.export.PngFile;
-import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
@@ -33,6 +32,7 @@ import org.gavel.desktop.testing.CssWarnings;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -272,7 +272,7 @@ class RingPicturesTest {
 
     private WritableImage draw(ClusterView view, int fontPx, int width, int height, Consumer<RingPane> check) {
         return TestWindow.call(() -> {
-            RingPane ring = new RingPane(uid -> {}, AppClock.SYSTEM);
+            RingPane ring = new RingPane(uid -> {}, VirtualTime.clock());
             ring.setPrefSize(width, height);
             ring.onRestart(uid -> true, uid -> {});
             ring.dress(fontPx, true);

@@ -14,6 +14,7 @@ import javafx.scene.Scene;
 import javafx.scene.control.Label;
 import javafx.scene.text.Text;
 import org.assertj.core.api.SoftAssertions;
+import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.screens.timeline.PrintedDiagram;
@@ -22,9 +23,11 @@ import org.gavel.desktop.testing.BusyLab;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.ManualClock;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.NotesPart;
+import org.gavel.desktop.ui.SaveDialog;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,8 +110,8 @@ class NotesPageTest {
         try (TestWindow window =
                 TestWindow.open(FakeFeed.ringOf(5), TestWindow.preferences().withDark(true), false)) {
             TestWindow.await("the ring", () -> window.window().view().get().alive() == 5);
-            TestWindow.call(() -> new NotesExport(window.window()).of(NotesPart.RING))
-                    .to(file);
+            SaveDialog.Writing export = TestWindow.call(() -> new NotesExport(window.window()).of(NotesPart.RING));
+            VirtualTime.answer(Background.call(() -> export.to(file)));
 
             assertThat(ByteBuffer.wrap(Files.readAllBytes(file)).getInt(PNG_WIDTH_OFFSET))
                     .isGreaterThanOrEqualTo(2 * NotesPage.WIDTH);

@@ -7,6 +7,7 @@ import java.util.List;
 import org.gavel.node.TestProfile;
 import org.gavel.node.verification.simulation.campaign.Campaign;
 import org.gavel.node.verification.simulation.campaign.CampaignSettings;
+import org.gavel.node.verification.simulation.campaign.FaultCoverage;
 import org.gavel.node.verification.simulation.campaign.Mode;
 import org.gavel.node.verification.simulation.campaign.RunResult;
 import org.junit.jupiter.api.Tag;
@@ -28,12 +29,14 @@ class SimulationSeedsTest {
 
     @Test
     void shouldBreakNothingInSeededClusters() throws InterruptedException {
-        Campaign campaign = run(1, SEEDS);
+        CampaignSettings settings = new CampaignSettings(1, SEEDS, DURATION_MS, 6, 9, 1, 3, null, 2, true, 0, 0, 0, false, false, Mode.FAULTS, false);
+        Campaign campaign = run(settings);
         assertThat(campaign.summary().done()).isEqualTo(SEEDS);
         assertThat(campaign.summary().twice()).isGreaterThanOrEqualTo(SEEDS / 100 - 1);
         assertThat(campaign.summary().coverage().of("crash of active")).isPositive();
         assertThat(campaign.summary().coverage().of("auction replication serving")).isGreaterThan(SEEDS);
         assertThat(campaign.summary().coverage().of("answered BID")).isGreaterThan(10 * SEEDS);
+        FaultCoverage.runMissingKinds(settings, campaign.summary().coverage());
     }
 
     /** A sale after the other, with all faults: live, timed and silent ones. */
@@ -81,6 +84,20 @@ class SimulationSeedsTest {
     }
 
     @Test
+    void shouldServeAClassOnWifi() throws InterruptedException {
+        Campaign campaign = run(new CampaignSettings(1, 2, 48_000, 10, 10, 1, 2, null, 2, true, 0, 0, 1, false, false, Mode.LIVENESS, false, false, 10));
+
+        assertThat(campaign.summary().coverage().of("liveness: a bid")).isPositive();
+    }
+
+    @Test
+    void shouldRunSeveralAuctionsOnTheSameNodes() throws InterruptedException {
+        Campaign campaign = run(new CampaignSettings(1, 4, DURATION_MS, 3, 5, 3, 2, null, 2, true, 0, 0, 0, false, false, Mode.FAULTS, false, true, 0));
+
+        assertThat(campaign.summary().coverage().of("answered BID")).isPositive();
+    }
+
+    @Test
     void shouldDestroyNothingAndWarnWhenMostMachinesAreLost() throws InterruptedException {
         Campaign campaign = run(new CampaignSettings(1, DISASTER_SEEDS, 90_000, 6, 6, 1, 2, null, 2, true, 0, 0, 2, false, false, Mode.DISASTERS, false));
         for (String path : List.of("disaster wiped_start_first", "disaster wiped_apart", "disaster gone_for_good", "aftermath: a warning", "aftermath: a complete ledger")) {
@@ -104,10 +121,6 @@ class SimulationSeedsTest {
             "short codes renewed", "sign-ins by short code", "wrong short codes refused")) {
             assertThat(campaign.summary().coverage().of(path)).as(path).isPositive();
         }
-    }
-
-    private static Campaign run(long first, long last) throws InterruptedException {
-        return run(new CampaignSettings(first, last, DURATION_MS, 6, 9, 1, 3, null, 2, true, 0, 0, 0, false, false, Mode.FAULTS, false));
     }
 
     private static Campaign run(CampaignSettings settings) throws InterruptedException {

@@ -1,5 +1,7 @@
 package org.gavel.protocol.host.simulation;
 
+import org.gavel.protocol.wire.SurveyCodec;
+
 /** One copy of a datagram between its sender and one receiver. */
 public final class Transit {
     private final long id;
@@ -29,5 +31,10 @@ public final class Transit {
 
     public byte[] bytes() {
         return bytes.clone();
+    }
+
+    /** Returns whether this asks which clusters are in reach, or answers that. It then has no link's header. */
+    public boolean isSurvey() {
+        return SurveyCodec.isSurvey(bytes, bytes.length);
     }
 }

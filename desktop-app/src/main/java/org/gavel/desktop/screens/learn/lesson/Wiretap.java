@@ -17,6 +17,7 @@ import org.gavel.protocol.wire.Envelope;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
+import org.gavel.protocol.wire.SurveyCodec;
 
 /** Reads the datagrams on a lesson's network, and loses or delays those that the lesson picks. */
 final class Wiretap {
@@ -62,6 +63,9 @@ final class Wiretap {
     }
 
     private boolean intercept(Sent sent) {
+        if (SurveyCodec.isSurvey(sent.datagram(), sent.length())) {
+            return false;
+        }
         Datagram datagram = read(sent);
         if (awaitedSenders > 0 && datagram.first(Message.Token.class).isPresent()) {
             delay(sent);
