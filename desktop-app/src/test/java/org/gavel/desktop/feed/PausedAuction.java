@@ -17,8 +17,12 @@ public final class PausedAuction implements AutoCloseable {
     private final SimulatedFeed feed;
 
     public PausedAuction(long seed, String bidder) {
+        this(VirtualTime.clock(), seed, bidder);
+    }
+
+    PausedAuction(AppClock clock, long seed, String bidder) {
         feed = SimulatedFeed.openPaused(
-                VirtualTime.clock(),
+                clock,
                 seed,
                 world -> {
                     world.startNodes(7).runUntil(world::isSettled, 30_000);

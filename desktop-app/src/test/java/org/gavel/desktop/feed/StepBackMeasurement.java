@@ -18,7 +18,7 @@ public final class StepBackMeasurement {
     private StepBackMeasurement() {}
 
     public static void main(String[] args) throws InterruptedException {
-        try (PausedAuction auction = new PausedAuction(7, "Sam")) {
+        try (PausedAuction auction = new PausedAuction(AppClock.SYSTEM, 7, "Sam")) {
             SimulatedFeed feed = auction.feed();
             feed.script(RivalBidder::join);
             feed.speed(SimulatedFeed.SPEED_MAX);

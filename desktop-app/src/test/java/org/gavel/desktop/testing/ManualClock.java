@@ -33,8 +33,10 @@ public final class ManualClock implements AppClock {
         for (Thread thread : wakeMs.keySet().stream()
                 .sorted(Comparator.comparing(wakeMs::get))
                 .toList()) {
-            while (thread.isAlive() && wakeMs.get(thread) <= elapsedMs()) {
+            if (wakeMs.get(thread) <= elapsedMs()) {
                 LockSupport.unpark(thread);
+            }
+            while (thread.isAlive() && wakeMs.get(thread) <= elapsedMs()) {
                 // A thread that ends gives no notice.
                 wait(10);
             }

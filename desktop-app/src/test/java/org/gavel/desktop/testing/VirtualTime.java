@@ -19,9 +19,12 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 public final class VirtualTime implements AfterAllCallback {
     /** The names of the app's threads that compute or use files. */
-    private static final Set<String> APP_THREADS = Set.of("pump", "simulation", "background", "feed-change");
+    private static final Set<String> APP_THREADS =
+            Set.of("pump", "simulation", "background", "feed-change", "photo-download", "publish-pictures");
     /** With {@code -Pwatch}, time passes no faster than a person can follow. */
     private static final boolean WATCHED = Boolean.getBoolean("gavel.watched");
+    /** An animation that is left over would otherwise ask for frames for ever. */
+    private static final long ANIMATIONS_END_MS = 2_000;
     /** A wait looks at the real clock after this many ticks, to end a test that would hang. */
     static final int TICKS_PER_LOOK = 10;
 
@@ -82,6 +85,7 @@ public final class VirtualTime implements AfterAllCallback {
 
     @Override
     public void afterAll(ExtensionContext context) {
+        clock.advance(ANIMATIONS_END_MS);
         clock = new ManualClock();
     }
 }

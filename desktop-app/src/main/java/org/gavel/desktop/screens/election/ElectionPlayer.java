@@ -195,7 +195,7 @@ final class ElectionPlayer {
                 }
             }
             if (script.isFinished() && !settled.get(script.id()) && !isQueued(script)) {
-                conclude(script);
+                conclude(script, false);
             }
         }
         while (queue.size() > QUEUE_MAX) {
@@ -250,10 +250,10 @@ final class ElectionPlayer {
         return queue.stream().anyMatch(playback -> playback.script().id() == script.id());
     }
 
-    private void conclude(ElectionScript script) {
+    private void conclude(ElectionScript script, boolean wasPlayed) {
         settled.put(script.id(), true);
         // Steps end on their own result, even if another group's election was over later.
-        boolean wasPlayed = current != null && current.script() == script;
+
         if (outcome == null
                 || script.endedMs() >= outcome.script().endedMs()
                 || wasPlayed && script.group() != outcome.script().group()) {
@@ -363,7 +363,7 @@ final class ElectionPlayer {
         inRecording = on;
     }
 
-    /** Sets whether the steps hurry, and waiting elections are skipped, to get back to the present. */
+    /** Sets whether the steps hurry, and waiting elections are cut to their last step, to get back to the present. */
     void keepUp(boolean on) {
         keepsUp = on;
     }
@@ -409,12 +409,16 @@ final class ElectionPlayer {
 
     /** Ends the current election's steps. Its result follows once it has one. */
     void skip() {
+        end(true);
+    }
+
+    private void end(boolean wasPlayed) {
         if (current == null) {
             return;
         }
         queue.remove(current);
         if (repeated == null && current.script().isFinished()) {
-            conclude(current.script());
+            conclude(current.script(), wasPlayed);
         }
         current = null;
         repeated = null;
@@ -424,7 +428,7 @@ final class ElectionPlayer {
     /** Ends the steps of all elections that are on show or waiting. */
     void skipAll() {
         while (current != null) {
-            skip();
+            end(false);
         }
     }
 

@@ -3,7 +3,6 @@ package org.gavel.desktop.screens.sale;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ForkJoinPool;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
@@ -11,6 +10,7 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
@@ -52,7 +52,7 @@ final class ListUpdateDialog {
     ListUpdateDialog(Desk desk, SaleModel sale) {
         this.desk = desk;
         this.sale = sale;
-        model = new ImportModel(ForkJoinPool.commonPool(), desk.ui(), this::refresh);
+        model = new ImportModel(Background::run, desk.ui(), this::refresh);
         update = new ListUpdate(sale);
         content = Fxml.load(this, "list-update.fxml");
         preview = new ImportPreview(model, desk.letters().get(), "Changes", changes);

@@ -9,6 +9,7 @@ import javafx.scene.image.ImageView;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
+import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.screens.bidform.PublishedPhotos;
 import org.gavel.desktop.ui.Desk;
@@ -110,22 +111,12 @@ final class LotPhotoField extends VBox {
     }
 
     private CompletableFuture<Void> publish(PicturePublisher publisher, String lot, Path file) {
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        Thread worker = new Thread(
-                () -> {
-                    try {
-                        PictureReport report = publisher.publishFile(saleId, lot, file);
-                        if (report.given() == 0) {
-                            throw new RefusedException(report.problems().get(0));
-                        }
-                        done.complete(null);
-                    } catch (InterruptedException | RuntimeException e) {
-                        done.completeExceptionally(e);
-                    }
-                },
-                "publish-picture");
-        worker.setDaemon(true);
-        worker.start();
-        return done;
+        return Background.call(() -> {
+            PictureReport report = publisher.publishFile(saleId, lot, file);
+            if (report.given() == 0) {
+                throw new RefusedException(report.problems().get(0));
+            }
+            return null;
+        });
     }
 }

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import javafx.scene.image.Image;
+import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.node.catalogue.pictures.PictureFolder;
 import org.gavel.node.catalogue.pictures.PictureSize;
@@ -43,7 +44,7 @@ final class Pictures {
      * @param ui the executor that completes the result
      */
     CompletableFuture<PictureFolder> from(Path path, Executor ui) {
-        return CompletableFuture.supplyAsync(() -> read(path))
+        return CompletableFuture.supplyAsync(() -> read(path), Background::run)
                 .thenApplyAsync(
                         found -> {
                             folder = Optional.of(found);

@@ -116,6 +116,7 @@ final class FaultyProxy implements AutoCloseable {
 
     /** Passes nothing and closes nothing, like a machine that is unplugged. */
     void fallSilent() {
+        silenceOpenConnections(); // A bid that was held must not pass.
         set(Fault.SILENT);
         silenceOpenConnections();
     }

@@ -22,6 +22,7 @@ import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.ItemInfo;
+import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.ledger.Change;
@@ -170,9 +171,10 @@ final class PageTour {
         at("winning", "Winning");
         page.tap("Bid €125");
         at("question-own-bid", "This raises your own bid.");
-        page.tap("Cancel");
+        cancel();
         command(SaleWord.closeLots("1"));
-        at("won", "You won Seascape");
+        page.awaitAnnounced("You won Seascape");
+        at("won", "Sold for");
 
         goTo("2");
         page.tap("Buy now €35");
@@ -213,7 +215,8 @@ final class PageTour {
         page.tap("link", "Paddle *");
         page.tap("link", "Lots");
         dismissMessages();
-        command(SaleWord.moveEnd("8", -23 * MINUTE_MS));
+        SaleInfo now = await(clerk.sale(sale));
+        command(SaleWord.moveEnd("8", 4 * MINUTE_MS - now.leftMs(now.lot("8"))));
         rivalBids("3", "amountCents", 50_00);
         at("list", "Outbid on Mantel clock");
         page.tap("Bid again");
@@ -322,7 +325,7 @@ final class PageTour {
         at("bill-paid", "Nothing is left to pay.");
         page.tap("Sign out");
         at("question-sign-out", "Sign out?");
-        page.tap("Cancel");
+        cancel();
         page.follow(new WebLinks(venue.east.url(), "")
                 .signIn(await(clerk.addTokens(List.of(23))).get(0).token()));
         at("question-switch-paddle", "Switch to paddle 23");
@@ -398,6 +401,12 @@ final class PageTour {
     private void goTo(String lot) throws Exception {
         page.follow(new WebLinks(venue.east.url(), "").lot(sale, lot));
         dismissMessages();
+    }
+
+    /** A dialog closes by going back in the history, which would undo a link that is followed too soon. */
+    private void cancel() throws Exception {
+        page.tap("Cancel");
+        page.until("the dialog is closed", () -> !page.has("dialog", "*"));
     }
 
     /** A message may go away by itself at any moment, so a script finds and presses the button in one step. */
