@@ -53,7 +53,7 @@ class ContinuedEventIT {
         run(2, "echo " + words + " | gavel-node event join Fair --passphrase-file -");
         run(3, "echo " + words + " | gavel-node event join Fair --passphrase-file -");
         run(1, "gavel-node start lamp --duration 1h --event Fair");
-        awaitStatus(1, HostedEventIT.PROTECTED);
+        awaitStatus(1, WholeEventIT.PROTECTED);
         machines.cutPower(3);
         awaitStatus(1, "Desk 3 is off or unreachable: bidding continues");
         run(1, "gavel-node bid lamp-1 500 --as Ada --event Fair");

@@ -1,7 +1,6 @@
 package org.gavel.desktop.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.gavel.desktop.manual.HostedEventIT.PROTECTED;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -23,14 +22,31 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Takes an event from its first lot to the returned laptops, in real windows on four network namespaces. */
+/**
+ * Takes an event from its first lot to the returned laptops, in real windows on four network namespaces. On the way,
+ * one laptop dies, one is unplugged, and the power fails.
+ */
 @Tag("release")
 class WholeEventIT {
+    static final String PROTECTED = "Protected: any one computer may fail";
+
     private static final String ALONE = "Runs on this computer only";
     private static final String GONE = "This computer no longer has the event.";
     private static final String LISTED_GUEST = "Zelda Quill";
     private static final String PHONE_GUEST = "Yorick Vane";
     private static final int PHONE = 5;
+
+    /** Does what the page does: it checks in with the join code, and bids 20 on lot 2. */
+    private static final String GUEST =
+            """
+            import json, sys, urllib.request
+            def post(path, body, headers):
+                request = urllib.request.Request(f'http://{sys.argv[1]}/api/v1{path}', json.dumps(body).encode(), headers)
+                return json.load(urllib.request.urlopen(request))
+            token = post('/bidders', {'name': 'Yorick Vane'}, {'Gavel-Join-Code': sys.argv[2]})['token']
+            headers = {'Authorization': 'Bearer ' + token, 'Idempotency-Key': 'first'}
+            print(post('/sales/silent-1/lots/2/bids', {'amountCents': 2000}, headers)['result'])
+            """;
 
     @TempDir
     Path root;
@@ -65,6 +81,9 @@ class WholeEventIT {
             sellAndLose(stage, 4);
             bar.switchOn();
             bar.click("Resume");
+            payWhileTheStageIsUnplugged(stage, bar);
+            resumeAfterAPowerCut(stage, door, bar);
+            endTheSales(stage);
             checkOut(stage);
             assertThat(Stream.of(2, 3, 4)).allSatisfy(disk -> assertThat(filesWith(disk, LISTED_GUEST))
                     .isNotEmpty());
@@ -173,9 +192,11 @@ class WholeEventIT {
         stage.awaitText("2 sales still to start");
         start(stage, "cakes");
         stage.awaitText("1 sale still to start");
-        Files.writeString(machines.folder(PHONE).resolve("guest.py"), HostedEventIT.GUEST);
+        Files.writeString(machines.folder(PHONE).resolve("guest.py"), GUEST);
         String phone = "python3 guest.py " + stage.read("192\\.168\\.1\\.\\d+:\\d+") + " " + stage.read("[0-9A-Z]{10}");
         assertThat(machines.run(PHONE, phone).output()).isEqualToIgnoringNewLines("accepted");
+        stage.click("Preparation");
+        stage.awaitText("A phone has reached this event");
         start(stage, "live");
         stage.awaitFocus(Ids.Sale.CLERK_LINE);
         stage.awaitText("Red bicycle");
@@ -185,6 +206,48 @@ class WholeEventIT {
         stage.read(".*130.*Zelda.*|.*Zelda.*130.*");
         stage.press("s");
         stage.awaitText("Desk 3 is off or unreachable: bidding continues");
+        stage.click("Overview");
+        stage.read("EUR.?150.00"); // The total includes the leading bid of 20.
+        stage.click("Projector view");
+        stage.awaitText("Scan to bid");
+        stage.awaitText("Paddle 17");
+        stage.press("Escape");
+    }
+
+    private void payWhileTheStageIsUnplugged(Laptop stage, Laptop bar) throws Exception {
+        bar.awaitText(PROTECTED);
+        stage.awaitText(PROTECTED);
+        machines.plug(2, false);
+        bar.awaitText("Desk 1 is off or unreachable: bidding continues");
+        payCash(bar, "17");
+        bar.read("Total .*130.*, paid .*130.* \\(cash\\)");
+        stage.awaitText("This computer reaches none of the others: bidding is paused here");
+    }
+
+    private void resumeAfterAPowerCut(Laptop stage, Laptop door, Laptop bar) throws Exception {
+        List.of(2, 3, 4).forEach(machines::cutPower);
+        machines.plug(2, true);
+        List<Laptop> laptops = List.of(stage, door, bar);
+        for (Laptop laptop : laptops) {
+            laptop.switchOn();
+            laptop.click("Resume");
+        }
+        laptops.forEach(laptop -> laptop.awaitText(PROTECTED));
+        door.quit();
+        stage.read("EUR.?20.00");
+        stage.click("Checkout");
+        stage.fill("checkout-search", "17");
+        stage.read("Total .*130.*, paid .*130.* \\(cash\\)");
+    }
+
+    private static void payCash(Laptop desk, String paddle) throws Exception {
+        desk.click("Checkout");
+        desk.fill("checkout-search", paddle);
+        desk.read("To pay");
+        desk.click("Paid cash");
+    }
+
+    private static void endTheSales(Laptop stage) throws Exception {
         for (String sale : List.of("live-2", "silent-1", "cakes-3")) {
             stage.click("Overview");
             stage.click("#overview-view-" + sale);
@@ -202,15 +265,10 @@ class WholeEventIT {
     }
 
     private void checkOut(Laptop stage) throws Exception {
-        stage.awaitText("2 unpaid bills");
-        for (String paddle : List.of("17", "1501")) {
-            stage.click("Checkout");
-            stage.fill("checkout-search", paddle);
-            stage.read("To pay");
-            stage.click("Paid cash");
-            stage.read("Total .*, paid .* \\(cash\\)");
-            stage.click("Overview");
-        }
+        stage.awaitText("1 unpaid bill");
+        payCash(stage, "1501");
+        stage.read("Total .*20.*, paid .*20.* \\(cash\\)");
+        stage.click("Overview");
         stage.awaitText("No bill is unpaid");
         stage.click("Save the results…");
         stage.saveFile("Save the results", stick.resolve("results.csv"));

@@ -20,7 +20,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -32,8 +31,6 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.node.web.Phone;
-import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
 import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
@@ -62,10 +59,10 @@ class EveningAtTheDeskIT {
     @TempDir
     Path home;
 
-    private final List<LocalNode> nodes = new ArrayList<>();
     private final PaperLedger paper = new PaperLedger();
     private final Map<String, Phone> guests = new LinkedHashMap<>();
     private ProcessCluster cluster;
+    private DiskNodes nodes;
     private Terminal clara;
     private List<String> urls;
     private String sale;
@@ -77,13 +74,9 @@ class EveningAtTheDeskIT {
         try (ProcessCluster processes = new ProcessCluster()) {
             cluster = processes;
             clara = new Terminal(cluster, home, "clara");
-            for (int i = 0; i < NODES; i++) {
-                List<String> options = new ArrayList<>(
-                        List.of("--data", home.resolve("disk" + i).toString()));
-                options.addAll(i < WEB_NODES ? List.of("--web", "0") : List.of());
-                nodes.add(cluster.startOne(options));
-            }
-            awaitNodes();
+            nodes = new DiskNodes(cluster, home);
+            nodes.add(WEB_NODES, "--web", "0").add(NODES - WEB_NODES).awaitRing();
+            awaitWebNodes();
             prepareAfterAFalseStart();
             checkIn();
             sellTheLastTicketsDuringAFailover();
@@ -184,6 +177,10 @@ class EveningAtTheDeskIT {
                 .isEqualTo("401 wrong-short-code");
 
         clara.run("guests --close-check-in");
+        Eventually.USUALLY.sees(
+                "the door knows that check-in is closed",
+                () -> door.get(API + "/event").text(),
+                event -> event.contains("\"checkInClosed\":true"));
         assertThat(door.post(
                                 API + "/bidders",
                                 Json.object("name", "Joker", "contact", "joker@example.org")
@@ -285,20 +282,12 @@ class EveningAtTheDeskIT {
     }
 
     private void cutThePower() throws Exception {
-        nodes.forEach(LocalNode::kill);
-        for (LocalNode node : nodes) {
-            assertThat(node.awaitEnd(PATIENCE_MS)).isTrue();
-        }
-        nodes.replaceAll(node -> cluster.processes().start(node.launch()));
-        awaitNodes();
+        nodes.cutPower();
+        awaitWebNodes();
         assertThat(closingTimeMs()).as("an outage never shortens the bidding").isGreaterThanOrEqualTo(closesAtMs);
     }
 
-    private void awaitNodes() throws Exception {
-        for (LocalNode node : nodes) {
-            node.awaitReady(PATIENCE_MS);
-        }
-        cluster.awaitSettled(NODES);
+    private void awaitWebNodes() {
         Eventually.USUALLY.holds("every web node answers", () -> {
             Terminal.Output found = clara.attempt("web-address");
             urls = found.exitCode() != 0
@@ -311,17 +300,10 @@ class EveningAtTheDeskIT {
     }
 
     private void closeByTheClock() throws Exception {
-        GavelClient clerk = cluster.client("clara", new Uid("clara".hashCode()));
-        assertThat(await(clerk.say(sale, SaleWord.closes(System.currentTimeMillis() + 31_000)))
-                        .accepted())
-                .isTrue();
-        CompletableFuture<Void> ended = new CompletableFuture<>();
-        clerk.watch(sale, event -> {
-            if (event.type().equals("closed")) {
-                ended.complete(null);
-            }
-        });
-        ended.get(2 * PATIENCE_MS, TimeUnit.MILLISECONDS);
+        // However much time is taken away, the bidders keep half a minute.
+        clara.clerk(sale, "shorten all 4h");
+        GavelClient clock = cluster.client("clock");
+        Eventually.USUALLY.sees("the sale ends", () -> await(clock.sale(sale)).state(), "finished"::equals);
         paper.owes(ANNA, EUR, 220_00);
 
         write("sheets.csv", "1 14 150", "4 14 40");
@@ -342,7 +324,13 @@ class EveningAtTheDeskIT {
 
         clara.run("checkout 12 --paid card");
         paper.paysTheRest(ANNA, EUR);
-        clara.run("correct " + sale + "/1 --price 180");
+        clara.run("correct " + sale + "/1 --price 180 --reason misheard");
+        assertThat(clara.run("results " + sale).text("hammerWinnerName")).contains(BEN);
+        assertThat(clara.run("ledger").out())
+                .filteredOn(entry -> entry.contains("misheard"))
+                .singleElement()
+                .asString()
+                .contains("\"byName\":\"clara\"");
         paper.owes(ANNA, EUR, -22_00);
         clara.run("checkout 11 --paid cash --amount 10");
         paper.pays(ANNA, EUR, -10_00);

@@ -1,7 +1,6 @@
 package org.gavel.node.process;
 
 import com.google.gson.JsonObject;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -26,12 +25,6 @@ final class PaperLedger {
 
     Map<String, Account> accounts() {
         return accounts;
-    }
-
-    List<String> unpaid() {
-        return accounts.keySet().stream()
-                .filter(key -> accounts.get(key).due() != 0)
-                .toList();
     }
 
     static String key(JsonObject bill) {

@@ -3,9 +3,6 @@ package org.gavel.node.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.node.tools.demo.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,34 +21,18 @@ class PowerCutIT {
     @Test
     void shouldKeepEveryAcceptedBidThroughKillsOfAllNodes() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster()) {
-            List<LocalNode> nodes = new ArrayList<>();
-            for (int i = 0; i < NODES; i++) {
-                nodes.add(cluster.startOne(
-                        List.of("--data", disks.resolve("node" + i).toString())));
-            }
-            awaitReady(nodes);
-            cluster.awaitSettled(NODES);
+            DiskNodes nodes = new DiskNodes(cluster, disks);
+            nodes.add(NODES).awaitRing();
             try (OneLotSale sale = new OneLotSale(cluster)) {
                 sale.awaitMoreBids(BIDS_BETWEEN);
                 for (int cut = 0; cut < CUTS; cut++) {
-                    nodes.forEach(LocalNode::kill);
-                    for (LocalNode node : nodes) {
-                        assertThat(node.awaitEnd(ProcessCluster.PATIENCE_MS)).isTrue();
-                    }
-                    nodes.replaceAll(node -> cluster.processes().start(node.launch()));
-                    awaitReady(nodes);
+                    nodes.cutPower();
                     sale.awaitMoreBids(BIDS_BETWEEN);
                 }
                 Verdict verdict = sale.sell();
                 assertThat(verdict.complaints()).isEmpty();
                 assertThat(verdict.winner()).isNotEmpty();
             }
-        }
-    }
-
-    private static void awaitReady(List<LocalNode> nodes) throws InterruptedException {
-        for (LocalNode node : nodes) {
-            node.awaitReady(ProcessCluster.PATIENCE_MS);
         }
     }
 }

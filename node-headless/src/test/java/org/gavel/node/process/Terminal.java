@@ -48,14 +48,6 @@ record Terminal(ProcessCluster cluster, Path folder, String user) {
         return execute(new Program(), command);
     }
 
-    /** Runs a command as a person who answers its question. */
-    Output answer(String command, String answer) {
-        Program program = new Program();
-        program.interactive = true;
-        program.input = answer + "\n";
-        return execute(program, command);
-    }
-
     /** Sends clerk commands as a script, all of which must be accepted. */
     void clerk(String sale, String... commands) {
         Program program = new Program();
@@ -64,11 +56,6 @@ record Terminal(ProcessCluster cluster, Path folder, String user) {
         assertThat(output.exitCode())
                 .as("%s: %s", List.of(commands), output.err())
                 .isZero();
-    }
-
-    /** Joins a sale and returns, which the command 'join' does only when the sale ends. */
-    void join(String sale) throws Exception {
-        ProcessCluster.await(connect().join(sale, event -> {}));
     }
 
     private GavelClient connect() {
@@ -85,7 +72,7 @@ record Terminal(ProcessCluster cluster, Path folder, String user) {
                 .results()
                 .map(word -> word.group(1) == null ? word.group() : word.group(1))
                 .map(word -> FILE.matcher(word).matches() ? folder.resolve(word).toString() : word);
-        Stream<String> options = command.startsWith("lots ") ? Stream.of("--json") : Stream.of("--json", "--as", user);
+        Stream<String> options = Stream.of("--json", "--as", user);
         int exitCode = program.run(Stream.concat(words, options).toArray(String[]::new));
         return new Output(exitCode, program.out, String.join("\n", program.err));
     }
