@@ -6,7 +6,9 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,11 +44,11 @@ class EventCommandsIT {
         return terminal.output();
     }
 
-    private void await(int machine, String command, String text) throws Exception {
-        Eventually.SLOWLY.sees(
-                "'" + text + "' is printed",
+    private String await(int machine, String command, String... texts) {
+        return Eventually.SLOWLY.sees(
+                List.of(texts) + " is printed",
                 () -> machines.run(machine, command).output(),
-                output -> output.contains(text));
+                output -> Stream.of(texts).allMatch(output::contains));
     }
 
     @Tag("release")
@@ -60,6 +62,7 @@ class EventCommandsIT {
         String name = event.get("name").getAsString();
         String status = "gavel-node event status " + name;
         run(1, 0, "gavel-node sell docs/examples/lots.csv --way silent --each 1h --prepare --event " + name);
+        await(1, "gavel-node web-address --json --event " + name, "127.0.0.1:8080");
         run(1, 0, "gavel-node web-address --save poster.html --event " + name);
         assertThat(run(1, 4, "gavel-node event create 'fête d’été'")).contains("already has", "Resume");
 
@@ -73,7 +76,7 @@ class EventCommandsIT {
         machines.type(2, "python3 -m http.server 8080 --bind 192.168.1.2");
         await(2, "ss -ltn", ":8080");
         run(2, 0, "echo " + event.get("passphrase").getAsString() + join);
-        assertThat(run(2, 0, status)).contains("Two computers: if either fails", "Desk 2 (this computer): connected");
+        await(2, status, "Two computers: if either fails", "Desk 2 (this computer): connected");
         await(2, "gavel-node web-address --json --event " + name, "192.168.1.2:8081");
 
         run(2, 0, "gavel-node event remove-computer " + name + " Desk 1");
@@ -82,9 +85,7 @@ class EventCommandsIT {
         assertThat(run(2, 3, status)).contains("stopped", "event resume " + name);
         run(2, 0, "gavel-node event resume " + name);
         assertThat(run(1, 0, "gavel-node sale sale-1 --event " + name)).contains("Bicycle", "€");
-        assertThat(machines.programs(1))
-                .as("a desk runs nothing in the background")
-                .isEmpty();
+        Eventually.USUALLY.sees("a desk runs nothing in the background", () -> machines.programs(1), List::isEmpty);
     }
 
     @Test
@@ -152,7 +153,7 @@ class EventCommandsIT {
 
         await(3, "gavel-node list --event Fair", "500.00");
         run(3, 0, "gavel-node bid lamp-1 600 --as Noa --event Fair");
-        assertThat(run(1, 0, "gavel-node list --event Fair")).contains("900.00").doesNotContain("Noa");
+        assertThat(await(1, "gavel-node list --event Fair", "900.00")).doesNotContain("Noa");
         assertThat(run(3, 0, "gavel-node event backup Fair " + file)).contains("1 photo");
         assertThat(root.resolve("fair-earlier-1.gavel")).exists();
     }

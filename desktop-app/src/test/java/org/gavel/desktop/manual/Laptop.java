@@ -33,6 +33,7 @@ final class Laptop {
     /** Starts the display, which listens only inside the machine's namespace, and then the app. */
     void switchOn() throws IOException, URISyntaxException {
         Files.deleteIfExists(screenFile);
+        turnOffAnimations();
         app = machines.type(number, "Xvfb -displayfd 1 -screen 0 1366x768x24 -nolisten tcp -nolisten unix -noreset");
         await("the display", () -> app.output().contains("\n"));
         app = machines.type(number, "openbox --sm-disable --startup 'echo ready'");
@@ -51,6 +52,12 @@ final class Laptop {
                                 OwnProcess.java(),
                                 System.getProperty("gavel.desktopJar") + File.pathSeparator + observer,
                                 ReadableDesktop.class.getName()));
+    }
+
+    /** GTK's file chooser slides in the field for a path, and drops the keys that arrive before its first frame. */
+    private void turnOffAnimations() throws IOException {
+        Path folder = Files.createDirectories(machines.home(number).resolve(".config/gtk-3.0"));
+        Files.write(folder.resolve("settings.ini"), List.of("[Settings]", "gtk-enable-animations=false"));
     }
 
     List<String> screen() throws IOException {

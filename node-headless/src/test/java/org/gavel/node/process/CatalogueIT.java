@@ -8,6 +8,7 @@ import static org.gavel.node.process.ProcessCluster.await;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -15,6 +16,7 @@ import org.gavel.node.catalogue.postgres.TemporaryPostgres;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.process.StockSellers.Sale;
 import org.gavel.node.runtime.supervisor.LocalNode;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.StartRequest;
@@ -33,6 +35,9 @@ class CatalogueIT {
     private static final int AUCTIONS = 200;
     /** A manager and two groups of four. */
     private static final int NODES = 9;
+
+    /** An auction of this length ends only when the test ends it. */
+    private static final long HOUR_MS = 3_600_000;
 
     private static final String RESULTS = "SELECT item_id, winner_name, price_cents FROM gavel_results";
     private static final String OPEN_CLAIMS =
@@ -79,6 +84,11 @@ class CatalogueIT {
             south.start(NODES);
             List<GavelClient> rivals =
                     List.of(north.cluster().client("rival"), south.cluster().client("rival"));
+            for (GavelClient rival : rivals) {
+                Eventually.USUALLY.holds(
+                        "the manager has connected",
+                        () -> !await(rival.list()).items().isEmpty());
+            }
             raceFor(items.get(0), rivals);
             raceFor(items.get(1), rivals);
             sellers.sell(north.cluster(), items, 2);
@@ -118,18 +128,22 @@ class CatalogueIT {
     /** Asks both clusters for an item at the same moment. Nobody bids, so the item must become available again. */
     private void raceFor(String item, List<GavelClient> sellers) throws Exception {
         List<CompletableFuture<StartResult>> starts = sellers.stream()
-                .map(seller -> seller.start(StartRequest.of(item, 3_000)))
+                .map(seller -> seller.start(StartRequest.of(item, HOUR_MS)))
                 .toList();
-        int started = 0;
-        for (CompletableFuture<StartResult> start : starts) {
-            Throwable failure = await(start.handle((result, thrown) -> thrown));
-            if (failure == null) {
-                started++;
+        List<Integer> winners = new ArrayList<>();
+        for (int i = 0; i < starts.size(); i++) {
+            if (await(starts.get(i).handle((result, thrown) -> thrown)) == null) {
+                winners.add(i);
             } else {
-                assertThatThrownBy(start::join).hasCauseInstanceOf(RefusedException.class);
+                assertThatThrownBy(starts.get(i)::join).hasCauseInstanceOf(RefusedException.class);
             }
         }
-        assertThat(started).as("auctions of " + item).isOne();
+        assertThat(winners).as("auctions of " + item).hasSize(1);
+        end(sellers.get(winners.get(0)), starts.get(winners.get(0)).join().auctionId());
+    }
+
+    private static void end(GavelClient seller, String auction) throws Exception {
+        assertThat(await(seller.say(auction, SaleWord.endEarly())).accepted()).isTrue();
     }
 
     @Test
@@ -147,10 +161,11 @@ class CatalogueIT {
             database.execute("INSERT INTO gavel_items (id, title, start_price_cents) "
                     + "VALUES ('zither', 'Alpine zither', 4000), ('bad-price', 'Bad price', -1)");
             String auction =
-                    await(seller.start(StartRequest.of("zither", 8_000))).auctionId();
+                    await(seller.start(StartRequest.of("zither", HOUR_MS))).auctionId();
 
             database.stop();
             assertThat(await(bidder.bid(auction, 55_00, null)).accepted()).isTrue();
+            end(seller, auction);
             awaitWaitingResult(seller);
             shop.killManager();
             awaitWaitingResult(seller);

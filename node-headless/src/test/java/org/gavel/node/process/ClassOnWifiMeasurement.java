@@ -81,6 +81,7 @@ class ClassOnWifiMeasurement {
     void shouldServeAgainAfterEachLossOfTheManager() throws Exception {
         List<Row> rows = new ArrayList<>();
         try (VirtualLan network = VirtualLan.orSkip(folder)) {
+            network.useDefaultTimeout();
             lan = network;
             startClass();
             rows.add(measure("(a) The manager is killed, and then its nominee", idle -> killManagerAndNominee()));

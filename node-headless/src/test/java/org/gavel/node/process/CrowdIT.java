@@ -9,16 +9,19 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.gavel.node.client.GavelClient;
 import org.gavel.node.process.SimulatedGuest.Answer;
 import org.gavel.node.process.SimulatedGuest.Bid;
 import org.gavel.node.runtime.supervisor.LocalNode;
@@ -29,6 +32,8 @@ import org.gavel.node.verification.linearizability.HistoryRecorder;
 import org.gavel.node.verification.linearizability.RecordedHouse;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
@@ -62,12 +67,13 @@ class CrowdIT {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
 
-    private final List<LocalNode> nodes = new ArrayList<>();
     private final Queue<Judged> judged = new ConcurrentLinkedQueue<>();
     private final AtomicInteger inFlight = new AtomicInteger();
     private volatile boolean bidding = true;
     private ProcessCluster cluster;
+    private DiskNodes nodes;
     private Crowd crowd;
+    private GavelClient clerksClient;
     private RecordedHouse clerk;
     private GuestHistory history;
     private WebDirectory directory;
@@ -87,8 +93,10 @@ class CrowdIT {
                 HistoryRecorder recorder = new HistoryRecorder(
                         Files.newBufferedWriter(file), () -> System.nanoTime() / 1_000, "t", false)) {
             cluster = processes;
+            nodes = new DiskNodes(cluster, folder);
             crowd = guests;
-            clerk = new RecordedHouse(cluster.client("clara", CLERK), CLERK, recorder, () -> {});
+            clerksClient = cluster.client("clara", CLERK);
+            clerk = new RecordedHouse(clerksClient, CLERK, recorder, () -> {});
             history = new GuestHistory(recorder);
             openDoors();
             bidThroughKills();
@@ -98,8 +106,8 @@ class CrowdIT {
             history.results(result, CLERK);
             assertPhonesShow(result);
             assertBillsAddUp(result);
-            assertThat(nodes).filteredOn(LocalNode::isAlive).hasSize(OTHER_NODES + WEB_NODES - 2);
-            assertThat(nodes)
+            assertThat(nodes.all()).filteredOn(LocalNode::isAlive).hasSize(OTHER_NODES + WEB_NODES - 2);
+            assertThat(nodes.all())
                     .extracting(LocalNode::errorTail)
                     .noneMatch(errors -> errors.matches("(?s).*(Error|Exception).*"));
         }
@@ -123,24 +131,15 @@ class CrowdIT {
     }
 
     private void openDoors() throws Exception {
-        startNodes(OTHER_NODES);
+        nodes.add(OTHER_NODES).awaitRing();
         saleId = Crowd.startSale(clerk);
-        startNodes(WEB_NODES, "--web", "0");
+        nodes.add(WEB_NODES, "--web", "0").awaitRing();
         Eventually.USUALLY.holds(
                 "all web nodes are listed",
                 () -> await(clerk.currentWebDirectory()).urls().size() == WEB_NODES);
         crowd.arrive(saleId, await(clerk.currentWebDirectory()).urls());
         directory = await(clerk.currentWebDirectory());
         assertThat(directory.guests()).hasSize(Crowd.GUESTS);
-    }
-
-    private void startNodes(int count, String... options) throws Exception {
-        for (int i = 0; i < count; i++) {
-            List<String> all = new ArrayList<>(List.of(options));
-            all.addAll(List.of("--data", folder.resolve("disk" + nodes.size()).toString()));
-            nodes.add(cluster.startOne(all));
-        }
-        cluster.awaitSettled(nodes.size());
     }
 
     private void bidThroughKills() throws Exception {
@@ -171,14 +170,16 @@ class CrowdIT {
 
     /** An auction cannot survive the loss of two of its own nodes in quick succession, and need not. */
     private WebAddress idleWebNode() throws Exception {
-        List<Uid> idle = cluster.watched().statuses().stream()
+        Predicate<WebAddress> isIdle = address -> cluster.watched()
+                .status(address.node().toString())
                 .filter(status -> status.role().equals("idle"))
-                .map(status -> Uid.parseHex(status.uid()))
-                .toList();
-        return directory.addresses().stream()
-                .filter(address -> idle.contains(address.node()))
-                .findFirst()
-                .orElseThrow(() -> new AssertionError("no web node is idle: " + cluster.describe()));
+                .isPresent();
+        return Eventually.USUALLY
+                .sees(
+                        "a web node is idle",
+                        () -> directory.addresses().stream().filter(isIdle).findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
     }
 
     private Void keepBidding(SimulatedGuest guest) throws IOException {
@@ -234,13 +235,17 @@ class CrowdIT {
                 .filter(LotInfo::isOpen)
                 .reduce((one, next) -> next)
                 .orElseThrow();
-        // The commands do not wait for each other, so that they reach the sale while most lots are still closing.
-        CompletableFuture<BidResult> close = clerk.say(saleId, SaleWord.closeLots(""));
-        CompletableFuture<BidResult> pause = clerk.say(saleId, SaleWord.pause());
-        CompletableFuture<BidResult> resume = clerk.say(saleId, SaleWord.resume());
-        CompletableFuture<BidResult> late = clerk.say(saleId, SaleWord.bid(last.lot(), last.minimumCents(), 1));
-        assertThat(List.of(await(close), await(pause), await(resume))).allMatch(BidResult::accepted);
-        assertThat(await(late).reasonCode()).isIn("lot-time-over", "lot-over");
+        // The commands leave together, so that they reach the sale while most lots are still closing.
+        List<CompletableFuture<BidResult>> answers = sayTogether(
+                SaleWord.closeLots(""),
+                SaleWord.pause(),
+                SaleWord.resume(),
+                SaleWord.bid(last.lot(), last.minimumCents(), 1));
+        for (CompletableFuture<BidResult> answer : answers.subList(0, 3)) {
+            assertThat(await(answer)).matches(BidResult::accepted);
+        }
+        assertThat(await(answers.get(3)).reasonCode()).isIn("lot-time-over", "lot-over");
+
         crowd.until("the sale ends", () -> {
             SaleInfo sale = await(clerk.sale(saleId));
             assertThat(sale.lots()).as("lots with time left").noneMatch(lot -> sale.leftMs(lot) > 0);
@@ -251,6 +256,25 @@ class CrowdIT {
                 .isEqualTo(before.lots().stream().map(LotInfo::bids).toList());
         crowd.untilAll("every phone shows the end", guest -> guest.screen().isFinished());
         return await(clerk.sale(saleId));
+    }
+
+    /** A listener runs on the client's thread, which sends nothing until the listener has returned. */
+    private List<CompletableFuture<BidResult>> sayTogether(SaleWord... commands) throws Exception {
+        CompletableFuture<List<CompletableFuture<BidResult>>> said = new CompletableFuture<>();
+        clerksClient.watch(saleId, new AuctionListener() {
+            @Override
+            public void onEvent(AuctionEvent event) {}
+
+            @Override
+            public void onSale(SaleInfo sale) {
+                if (!said.isDone()) {
+                    said.complete(Stream.of(commands)
+                            .map(command -> clerk.say(saleId, command))
+                            .toList());
+                }
+            }
+        });
+        return await(said);
     }
 
     /** Compares each phone with what the clerk's client, which uses no web node, knows of the sale. */

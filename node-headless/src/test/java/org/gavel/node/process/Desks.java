@@ -182,7 +182,7 @@ final class Desks implements AutoCloseable {
 
     /** Requires that the lamp has this price, and that the event takes a higher bid. */
     void assertContinuesFrom(int desk, int amount) throws IOException, InterruptedException {
-        assertThat(succeed(desk, "status --event Fair")).contains(amount + ".00");
+        await(desk, "status --event Fair", amount + ".00");
         bid(desk, amount + 50);
     }
 

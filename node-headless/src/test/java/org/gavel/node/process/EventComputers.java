@@ -29,6 +29,7 @@ final class EventComputers implements AutoCloseable {
     EventComputers(Path home) throws IOException, InterruptedException {
         this.home = home;
         lan = VirtualLan.orSkip(home);
+        lan.useDefaultTimeout();
     }
 
     static String url(int computer) {

@@ -7,14 +7,18 @@ import static org.gavel.node.process.Desks.PROTECTED;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.gavel.node.runtime.storage.FolderHarm;
 import org.gavel.node.runtime.storage.FolderHarm.Harm;
 import org.gavel.node.runtime.storage.FolderHarm.Target;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -76,6 +80,7 @@ class EventRecoveryIT {
     @Test
     void shouldListWhatOnlyAGivenUpComputerHasAndLetItRejoin() throws Exception {
         desks.host(3);
+        awaitOnDisk(3, bidOf(20));
         desks.stop(3);
         desks.bid(1, 150);
         desks.charge(1);
@@ -99,6 +104,8 @@ class EventRecoveryIT {
         desks.host(3);
         desks.charge(1);
         desks.bid(1, 150);
+        awaitOnDisk(3, "Raffle");
+        awaitOnDisk(3, bidOf(150));
         desks.stop(1, 2, 3);
         for (int desk = 1; desk <= 2; desk++) {
             harm(desk, Target.RING_LOG, Harm.CUT);
@@ -154,21 +161,51 @@ class EventRecoveryIT {
         desks.awaitStatus(2, PROTECTED, "Desk 2 (this computer): connected");
         assertThat(filesWith("Zenobia", desks.folder(2))).isNotEmpty();
 
-        desks.succeed(1, "erase-names --yes --event Fair");
+        // The command asks to be run again if a computer is slow to confirm.
+        Eventually.SLOWLY.sees(
+                "every computer confirms",
+                () -> desks.succeed(1, "erase-names --yes --event Fair"),
+                said -> !said.contains("Not confirmed"));
 
         assertThat(filesWith("Zenobia", desks.folder(1))).isEmpty();
         assertThat(filesWith("Zenobia", desks.folder(2))).isEmpty();
     }
 
+    /** Two of three computers commit an entry, so the third may not have it yet. */
+    private void awaitOnDisk(int desk, String text) {
+        Eventually.USUALLY.holds("Desk " + desk + " has stored " + text, () -> !filesWith(text, desks.data(desk))
+                .isEmpty());
+    }
+
+    private static String bidOf(int amount) {
+        return "\"amountCents\":" + amount * 100;
+    }
+
     private static List<Path> filesWith(String text, Path folder) throws IOException {
         List<Path> found = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(text)) {
-                    found.add(file);
+        Files.walkFileTree(folder, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                try {
+                    if (attributes.isRegularFile()
+                            && Files.readString(file, StandardCharsets.ISO_8859_1)
+                                    .contains(text)) {
+                        found.add(file);
+                    }
+                    return FileVisitResult.CONTINUE;
+                } catch (IOException e) {
+                    return visitFileFailed(file, e);
                 }
             }
-        }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+                if (failure instanceof NoSuchFileException && !file.equals(folder)) {
+                    return FileVisitResult.CONTINUE; // A running node has just replaced it.
+                }
+                throw failure;
+            }
+        });
         return found;
     }
 
@@ -270,15 +307,17 @@ class EventRecoveryIT {
 
         desks.resume(3);
 
-        ProcessCluster.Ended alone = desks.run(3, LEDGER);
+        ProcessCluster.Ended alone =
+                Eventually.SLOWLY.sees("the node answers", () -> desks.run(3, LEDGER), ended -> ended.exitCode() == 0);
         assertThat(alone.out()).doesNotContain("cash");
         assertThat(alone.err()).contains("what was entered last may be missing");
         desks.awaitStatus(3, "Resume the event on Desk 1 or Desk 2");
         desks.resume(2);
         desks.awaitStatus(3, "bidding continues");
-        ProcessCluster.Ended together = desks.run(3, LEDGER);
+        ProcessCluster.Ended together =
+                Eventually.SLOWLY.sees("the warning ends", () -> desks.run(3, LEDGER), ended -> ended.err()
+                        .isEmpty());
         assertThat(together.out()).contains("cash");
-        assertThat(together.err()).isEmpty();
     }
 
     @Test

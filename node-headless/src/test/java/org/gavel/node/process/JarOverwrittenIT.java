@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.LocalNode;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,7 +47,7 @@ class JarOverwrittenIT {
                     .redirectError(notices.toFile())
                     .start();
             try {
-                awaitText(cluster, events, "so far");
+                awaitText(events, "so far");
 
                 overwrite(jar);
                 killOne(cluster, "inm");
@@ -58,27 +58,17 @@ class JarOverwrittenIT {
                         .as("the new auctioneer accepts bids")
                         .isTrue();
                 cluster.awaitSettled(NODES - 2);
-                awaitText(cluster, notices, "continuing with");
+                awaitText(notices, "continuing with");
                 join.toHandle().destroy();
-                awaitText(cluster, notices, "you are still a participant in " + auction.id());
+                awaitText(notices, "you are still a participant in " + auction.id());
             } finally {
                 join.destroyForcibly();
             }
         }
     }
 
-    private static void awaitText(ProcessCluster cluster, Path file, String text) throws Exception {
-        assertThat(cluster.watched().await(c -> read(file).contains(text), ProcessCluster.PATIENCE_MS))
-                .as(() -> "'" + text + "' in: " + read(file))
-                .isTrue();
-    }
-
-    private static String read(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static void awaitText(Path file, String text) {
+        Eventually.USUALLY.sees("'" + text + "' is printed", () -> Files.readString(file), said -> said.contains(text));
     }
 
     private static void killOne(ProcessCluster cluster, String role) throws InterruptedException {

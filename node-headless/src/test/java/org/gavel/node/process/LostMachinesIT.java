@@ -19,6 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 class LostMachinesIT {
     private static final int NODES = 6;
 
+    /** An auctioneer and three followers. */
+    private static final int GROUP = 4;
+
     @TempDir
     Path home;
 
@@ -39,7 +42,7 @@ class LostMachinesIT {
             cluster.awaitAllIdle();
             List<String> bills = bills(clara);
 
-            switchOff(nodes);
+            DiskNodes.switchOff(nodes);
             nodes.set(0, startNew(cluster, "empty0"));
             nodes.set(1, startNew(cluster, "empty1"));
             cluster.awaitSettled(2);
@@ -59,10 +62,17 @@ class LostMachinesIT {
         String second = clara.run("sell lots.csv --way live --name second --title Second")
                 .text("saleId");
         clara.clerk(second, "15 60", "sold", "next", "16 25");
+        // A follower looks idle until its next status arrives.
+        Eventually.USUALLY.holds(
+                cluster::describe,
+                () -> cluster.watched().statuses().stream()
+                                .filter(status -> status.auctionId().equals(second))
+                                .count()
+                        == GROUP);
         NodeStatus auctioneer = cluster.awaitRole("active");
         List<LocalNode> left = List.of(cluster.process(auctioneer), cluster.process(cluster.awaitRole("idle")));
 
-        switchOff(nodes.stream().filter(node -> !left.contains(node)).toList());
+        DiskNodes.switchOff(nodes.stream().filter(node -> !left.contains(node)).toList());
         Eventually.USUALLY.holds(
                 "the sale is known to be paused",
                 () -> clara.attempt("results --save part.csv").err().contains("'Second' cannot be reached"));
@@ -81,12 +91,5 @@ class LostMachinesIT {
 
     private LocalNode startNew(ProcessCluster cluster, String disk) {
         return cluster.startOne(List.of("--data", home.resolve(disk).toString(), "--founders", "4"));
-    }
-
-    private static void switchOff(List<LocalNode> some) throws InterruptedException {
-        some.forEach(LocalNode::kill);
-        for (LocalNode node : some) {
-            assertThat(node.awaitEnd(ProcessCluster.PATIENCE_MS)).isTrue();
-        }
     }
 }

@@ -56,6 +56,7 @@ class ManagerFailoverMeasurement {
         Path home = Files.createTempDirectory(folder, "ring");
         List<Kill> kills = new ArrayList<>();
         try (VirtualLan lan = VirtualLan.orSkip(home)) {
+            lan.useDefaultTimeout();
             LanRing ring = new LanRing(lan, JvmLauncher.of(jar), home, NODES);
             ring.start(KILLS);
             for (int i = 0; i < AUCTIONS; i++) {

@@ -105,7 +105,7 @@ class NetworksIT {
                     .contains("10.77.0.2");
 
             String there = " --bind lan --peer 10.77.0.1";
-            ProcessCluster.Ended started = lan.run(2, "start lamp --duration 5m --as selma" + there);
+            ProcessCluster.Ended started = lan.run(2, "start lamp --duration 1h --as selma" + there);
             assertThat(started.exitCode()).as(started.err()).isZero();
             VirtualLan.Running watching = lan.start(2, List.of(), "join lamp-1 --as tove" + there);
             lan.awaitOutput(watching, "tove joined");

@@ -210,6 +210,8 @@ final class ProcessCluster implements AutoCloseable {
     private static ProcessBuilder plainCommand(Path home, String... arguments) {
         ProcessBuilder builder = new ProcessBuilder(program().command(withHome(home, List.of("-XX:TieredStopAtLevel=1", "-Xshare:auto")), List.of(arguments)));
         List.of("HOME", "XDG_CONFIG_HOME", "XDG_STATE_HOME", "APPDATA", "LOCALAPPDATA").forEach(name -> builder.environment().put(name, home.toString()));
+        // The default of 15 s would race an overloaded machine.
+        builder.environment().put("GAVEL_TIMEOUT", "45s");
         return builder;
     }
 

@@ -132,7 +132,8 @@ class ProcessEndIT {
             try (BufferedReader events = stopped.inputReader(); BufferedReader errors = stopped.errorReader()) {
                 assertThat(events.lines().anyMatch(line -> line.endsWith("edda joined"))).isTrue();
                 stopped.toHandle().destroy();
-                assertThat(errors.lines()).singleElement().asString().startsWith("you are still a participant in lamp-1");
+                // On a busy machine, a notice of a silent auctioneer may come first.
+                assertThat(errors.lines()).last().asString().startsWith("you are still a participant in lamp-1");
             }
 
             assertThat(ProcessCluster.exitCode(stopped)).isEqualTo(TERMINATED);

@@ -31,6 +31,9 @@ final class VirtualLan implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
     private final Path home;
 
+    /** The default of 15 s would race an overloaded machine. */
+    private Map<String, String> timeout = Map.of("GAVEL_TIMEOUT", ProcessCluster.PATIENCE_MS + "ms");
+
     private VirtualLan(Path home) {
         this.home = home;
     }
@@ -52,6 +55,11 @@ final class VirtualLan implements AutoCloseable {
         lan.run("ip -n %s link add br0 type bridge", lan.bridge());
         lan.run("ip -n %s link set br0 up", lan.bridge());
         return lan;
+    }
+
+    /** Lets commands give up as soon as they do for a user, which a measurement needs. */
+    void useDefaultTimeout() {
+        timeout = Map.of();
     }
 
     private String bridge() {
@@ -185,7 +193,7 @@ final class VirtualLan implements AutoCloseable {
         }
 
         ProcessCluster.Ended ended() throws IOException, InterruptedException {
-            assertThat(process.waitFor(ProcessCluster.PATIENCE_MS, TimeUnit.MILLISECONDS))
+            assertThat(process.waitFor(2 * ProcessCluster.PATIENCE_MS, TimeUnit.MILLISECONDS))
                     .as("it ends")
                     .isTrue();
             return new ProcessCluster.Ended(process.exitValue(), Files.readString(out), Files.readString(err));
@@ -207,6 +215,7 @@ final class VirtualLan implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(command).redirectOutput(out).redirectError(err);
         String state = home.resolve("machine-" + machine).toString();
         builder.environment().putAll(Map.of("XDG_CONFIG_HOME", home.toString(), "XDG_STATE_HOME", state));
+        builder.environment().putAll(timeout);
         Process process = builder.start();
         processes.add(process);
         return new Running(process, out.toPath(), err.toPath());

@@ -169,7 +169,7 @@ class WebNodeIT {
             lan.address(1, "10.77.0.9");
             awaitAnswerAt(lan, "http://10.77.0.9:8080");
 
-            assertThat(node.output()).contains(WEB + "http://10.77.0.9:8080");
+            lan.awaitOutput(node, WEB + "http://10.77.0.9:8080");
         }
     }
 

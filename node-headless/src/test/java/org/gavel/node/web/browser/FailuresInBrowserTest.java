@@ -104,9 +104,10 @@ class FailuresInBrowserTest extends SharedSale {
     @Test
     void shouldTakeABidAndTheStreamElsewhereWhenItsServerIsUnplugged() throws Exception {
         arriveThroughEast("Dirk");
-        venue.east.fallSilent();
+        venue.east.holdBids();
         page.tap("Bid €10");
         page.until("the bid is on its way", () -> !venue.east.bidKeys().isEmpty());
+        venue.east.fallSilent();
         venue.west.recover();
 
         page.awaitText("Current bid €10");

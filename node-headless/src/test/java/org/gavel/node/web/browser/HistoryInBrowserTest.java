@@ -36,8 +36,7 @@ class HistoryInBrowserTest {
             page.open(venue.east.url());
             page.checkIn("Anna");
             page.tap("link", "Teapot*");
-            page.setMaximum("30");
-            page.awaitText("By your maximum");
+            leadWithMaximum(page, "30");
             cluster.phone(0)
                     .checkIn("Joker")
                     .bid(sale, "1", "amountCents", 90_00)
@@ -78,8 +77,7 @@ class HistoryInBrowserTest {
             page.open(venue.east.url());
             page.checkIn("Anna");
             page.tap("link", "Teapot*");
-            page.setMaximum("35");
-            page.awaitText("By your maximum");
+            leadWithMaximum(page, "35");
             cluster.command(sale, SaleWord.bid("1", 50_00, 7));
             cluster.command(sale, SaleWord.closeLots("1"));
             page.awaitText("Bidding closed ·");
@@ -109,8 +107,7 @@ class HistoryInBrowserTest {
             page.open(venue.east.url());
             page.checkIn("Anna");
             page.tap("link", "Teapot*");
-            page.setMaximum("80");
-            page.awaitText("By your maximum");
+            leadWithMaximum(page, "80");
             int anna = await(cluster.clerk().sale(sale)).lot("1").paddle();
 
             cluster.command(sale, SaleWord.undoOf("1", anna, ""));
@@ -119,5 +116,13 @@ class HistoryInBrowserTest {
             page.awaitNoText("Outbid");
             venue.assertCleanConsole();
         }
+    }
+
+    /** The page reports no news of a lot while the guest's own bid on it is unanswered. */
+    private static void leadWithMaximum(Page page, String amount) throws Exception {
+        page.setMaximum(amount);
+        page.awaitAnnounced("You are winning Teapot");
+        page.find("button", "Bid €*");
+        page.awaitText("By your maximum");
     }
 }
