@@ -2,6 +2,7 @@ package org.gavel.desktop.model;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.protocol.client.AuctionInfo;
@@ -117,5 +118,11 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
             .filter(node -> !node.health().isLiving() && !node.isOutOfReach() && nowMs - node.downMs() <= script.endedMs())
             .map(NodeView::uid).toList();
         return script.higherIds(nodes.stream().map(NodeView::uid).toList(), dead);
+    }
+
+    /** Returns this view with the roles that its nodes have in this auction. An empty ID stands for the manager's group. */
+    public ClusterView in(String auctionId) {
+        List<NodeView> members = nodes.stream().map(node -> node.in(auctionId)).toList();
+        return IntStream.range(0, nodes.size()).allMatch(i -> members.get(i) == nodes.get(i)) ? this : with(members, elections);
     }
 }

@@ -17,7 +17,7 @@ import org.gavel.protocol.monitor.TraceEvent;
  * @param sentence the summary, ending with a full stop
  * @param steps what happened, in causal order, with the times and the trace events
  * @param events the nodes' events that the app has of it, which outlast the recording
- * @param names the names of both leaders and the candidates, which may have left the ring since
+ * @param names the names of both leaders and of all that took part, which may have left the ring since
  */
 public record Election(
         ElectionAccount account, String sentence, List<Step> steps, List<TraceEvent> events, Map<Uid, String> names) {

@@ -96,8 +96,12 @@ public final class ElectionHistory implements ElectionSource {
     private Election summarise(ElectionAccount account) {
         ElectionEvidence evidence =
                 new ElectionEvidence(account.group(), account.former(), account.leader(), accounts.events(account));
-        Map<Uid, String> parties = Stream.concat(
-                        Stream.of(account.leader(), account.former()), account.candidates().stream())
+        Map<Uid, String> parties = Stream.of(
+                        Stream.of(account.leader(), account.former()),
+                        account.lcr().ring().keySet().stream(),
+                        account.candidates().stream(),
+                        account.lcr().all().stream().flatMap(message -> Stream.of(message.from(), message.to())))
+                .flatMap(nodes -> nodes)
                 .filter(node -> !node.isNobody())
                 .distinct()
                 .collect(Collectors.toUnmodifiableMap(node -> node, node -> PlainText.line(names.node(node))));

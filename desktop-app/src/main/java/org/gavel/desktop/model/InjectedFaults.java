@@ -20,7 +20,7 @@ public final class InjectedFaults {
     private static final long SAME_END_MS = 3_000;
 
     /** One fault as a user has asked for it, which may concern many nodes. A partition may be one-way. */
-    public record Line(String text, long leftMs, boolean canHeal, boolean isPartition) {}
+    public record Line(String text, long leftMs, boolean canHeal, boolean isPartition, boolean isKeptDown) {}
 
     private record Hit(NodeView node, InjectedFault fault) {}
 
@@ -197,7 +197,7 @@ public final class InjectedFaults {
     private static void add(List<Line> lines, List<Hit> hits, String text) {
         hits.stream().mapToLong(hit -> hit.fault().forMs()).max().ifPresent(leftMs -> {
             Kind kind = hits.get(0).fault().kind();
-            lines.add(new Line(text, leftMs, kind != Kind.PAUSE, kind.separates()));
+            lines.add(new Line(text, leftMs, kind != Kind.PAUSE, kind.separates(), kind == Kind.KEEP_DOWN));
         });
     }
 

@@ -1,6 +1,7 @@
 package org.gavel.desktop.model;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.gavel.desktop.feed.NodePower;
@@ -43,6 +44,24 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHe
     /** Returns whether it leads its auction. A node that is also the manager has that role, and only its log shows the other. */
     public boolean leadsAuction() {
         return role == Role.ACTIVE || role == Role.INM && StatusReports.ofAuction(status).filter(GroupReport::leads).isPresent();
+    }
+
+    /** Returns this node with the role that it has in this auction, if it serves that beside another duty. */
+    public NodeView in(String auction) {
+        boolean hasOtherDuty = role == Role.INM || !auctionId.isEmpty() && !auctionId.equals(auction);
+        return hasOtherDuty && !auction.isEmpty() && statusIn(auction).auctionId().equals(auction) ? with(roleIn(auction), auction, health, electing) : this;
+    }
+
+    private Role roleIn(String auction) {
+        return StatusReports.ofAuction(statusIn(auction)).filter(GroupReport::leads).isPresent() ? Role.ACTIVE : Role.FOLLOWER;
+    }
+
+    /** Returns the role that a manager has in its auction, or that it is the manager if it is shown in that role. */
+    public Optional<Role> otherRole() {
+        if (role == Role.INM) {
+            return auctionId.isEmpty() ? Optional.empty() : Optional.of(roleIn(auctionId));
+        }
+        return Role.of(status.role()) == Role.INM && !auctionId.isEmpty() ? Optional.of(Role.INM) : Optional.empty();
     }
 
     /** Returns its status as if it served only this auction, or its usual status if it does not serve it. */

@@ -52,8 +52,13 @@ public final class NotesExport {
     }
 
     private List<PackedPicture> draw(NotesPage.Content content, Recorder recorded, boolean onSheets) {
-        Optional<PrintedDiagram> diagram =
-                content.election().map(election -> new PrintedDiagram(election, recorded.events(), content.view()));
+        if (content.part() == NotesPart.PAGE && content.election().isEmpty()) {
+            throw new IllegalStateException(
+                    "The app knows of no election yet. Kill a leader, and export the next one.");
+        }
+        Optional<PrintedDiagram> diagram = content.election()
+                .filter(any -> content.part() == NotesPart.DIAGRAM)
+                .map(election -> new PrintedDiagram(election, recorded.events(), content.view()));
         if (content.part() == NotesPart.DIAGRAM
                 && diagram.map(PrintedDiagram::isEmpty).orElse(true)) {
             throw new IllegalStateException("The app has no messages of the last election. Export the next one.");

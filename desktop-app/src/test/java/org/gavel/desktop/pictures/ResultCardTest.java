@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.control.Label;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.text.Text;
@@ -53,13 +54,17 @@ class ResultCardTest {
         });
         studio.passUntil("the election is over", () -> latest().former().equals(former.uid()));
         studio.press("election-skip");
-        studio.awaitText("#election-phases", "Silence");
+        studio.awaitText("#election-phases", "Suspicion");
         studio.pass(1_000);
 
         ElectionAccount account = latest();
-        String time = ElectionAccount.duration(account.phases().totalMs());
+        String time = account.time().total();
         String winner = studio.view().nameOf(account.leader());
-        assertThat(account.phases().silenceMs()).isGreaterThan(2_000);
+        assertThat(account.time().lastHeardMs() + account.time().totalMs()).isGreaterThan(2_000);
+        assertThat(studio.text("election-result-detail")).contains(former.name() + " was last heard ");
+        assertThat(phaseWidths())
+                .as("the suspicion took longest")
+                .allMatch(width -> width <= phaseWidths().get(0));
         assertThat(studio.text(HEADLINE))
                 .endsWith(former.name() + " stopped responding. " + winner + " took over Banker's lamp.");
         assertThat(TestWindow.call(() -> studio.texts("#" + Tour.RESULT)))
@@ -109,7 +114,7 @@ class ResultCardTest {
         });
         studio.passUntil("the election is over", () -> latest().former().equals(former.uid()));
         studio.press("election-skip");
-        studio.awaitText("#election-phases", "Silence");
+        studio.awaitText("#election-phases", "Suspicion");
         studio.pass(1_000);
 
         TestWindow.run(() -> {
@@ -123,6 +128,13 @@ class ResultCardTest {
                     .as("the figures are inside the card")
                     .isTrue();
         });
+    }
+
+    private List<Double> phaseWidths() {
+        return TestWindow.call(() -> ((Parent) studio.app().scene().lookup("#election-phases"))
+                .getChildrenUnmodifiable().stream()
+                        .map(phase -> phase.getLayoutBounds().getWidth())
+                        .toList());
     }
 
     private ElectionAccount latest() {

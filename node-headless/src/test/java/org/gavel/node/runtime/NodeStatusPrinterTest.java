@@ -105,7 +105,7 @@ class NodeStatusPrinterTest {
 
         assertThat(lines)
                 .containsExactly(
-                        "amber crashed. dune (07d0) took over as manager in 100 ms (only candidate, at least 1 message).");
+                        "amber crashed. dune (07d0) took over as manager in 40 ms (only candidate, at least 1 message).");
     }
 
     @Test

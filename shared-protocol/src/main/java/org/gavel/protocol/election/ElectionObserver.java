@@ -29,6 +29,9 @@ interface ElectionObserver {
     /** Another member's nomination has arrived. It ends an attempt unless its leader already serves. */
     void onAnnounced(NodeRef sender, Message.Elected elected, boolean endsAttempt);
 
+    /** An announcement goes no further, because it has finished its lap or repeats an earlier one. */
+    default void onAnnouncementEnded(NodeRef sender, Message.Elected elected) {}
+
     /** A token or an announcement is about to leave. A repair replaces one that a lost successor may have had. */
     void onSending(NodeRef successor, Message message, boolean isRepair);
 

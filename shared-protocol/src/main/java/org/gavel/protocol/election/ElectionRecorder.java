@@ -197,7 +197,8 @@ final class ElectionRecorder implements ElectionObserver {
                 + record.members(Part.RELAY).size();
         Effort total = new Effort(
                 effort.messages() + (lap > 1 ? lap : 0), effort.rounds() + 1, effort.isWhole(), effort.hadNoQuorum());
-        return new ElectionResult(record, total, caller, tally.firstEpoch(), tally.ageMs(), host.nowMs());
+        return new ElectionResult(
+                record, total, caller, tally.firstEpoch(), tally.ageMs(), tally.joinedAgoMs(), host.nowMs());
     }
 
     private static String tag(Uid uid) {

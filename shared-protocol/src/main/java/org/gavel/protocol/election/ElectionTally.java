@@ -19,6 +19,10 @@ final class ElectionTally {
     private boolean hadNoQuorum;
     private long epoch;
     private long firstEpoch;
+    private long attemptMs;
+    /** When this member sent or received its first token. Another one may have begun earlier. */
+    private long joinedMs;
+
     private long beganMs;
     private int sent;
     private int rounds;
@@ -30,6 +34,7 @@ final class ElectionTally {
     /** Begins an attempt, which continues the tally of the earlier ones. */
     void onAttempt(long attemptEpoch) {
         epoch = attemptEpoch;
+        attemptMs = host.nowMs();
         if (!isRunning) {
             restart();
         }
@@ -43,10 +48,11 @@ final class ElectionTally {
 
     /**
      * Drops what this member spent before the others lost their last leader. It may have missed that leader, or have
-     * been behind a partition.
+     * been behind a partition. A token's ages lack its time on the network, so the current attempt's own duration
+     * proves nothing.
      */
     void onCause(ElectionCause cause, long ownFormerEpoch) {
-        boolean hasLedSince = cause.kind() == ElectionCause.Kind.FAILED && ageMs() > cause.ledAgoMs();
+        boolean hasLedSince = cause.kind() == ElectionCause.Kind.FAILED && attemptMs - joinedMs > cause.ledAgoMs();
         if (hasLedSince || cause.formerEpoch() > ownFormerEpoch) {
             isWhole &= sent == 0;
             restart();
@@ -56,7 +62,8 @@ final class ElectionTally {
     private void restart() {
         isRunning = true;
         firstEpoch = epoch;
-        beganMs = host.nowMs();
+        joinedMs = attemptMs;
+        beganMs = attemptMs;
         hadNoQuorum = false;
         sent = 0;
         rounds = 0;
@@ -74,6 +81,10 @@ final class ElectionTally {
 
     long ageMs() {
         return host.nowMs() - beganMs;
+    }
+
+    long joinedAgoMs() {
+        return host.nowMs() - joinedMs;
     }
 
     void onSent() {

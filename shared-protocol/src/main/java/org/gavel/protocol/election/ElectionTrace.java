@@ -63,8 +63,7 @@ final class ElectionTrace implements ElectionObserver {
         switch (fate) {
             case FORWARDED -> {
                 forwarded++;
-                String sentence =
-                        "forwarded the token of " + ElectionRing.nameOf(token.candidate()) + ", hop " + token.hops();
+                String sentence = "forwarded " + nameOf(token) + ", hop " + token.hops();
                 step(TraceKind.TOKEN_PASSED, token.candidate(), sentence, sender.uid(), token.number());
             }
             case REPLACED ->
@@ -96,7 +95,7 @@ final class ElectionTrace implements ElectionObserver {
     private void discard(NodeRef sender, Message.Token token, Discard discard, String why) {
         discarded++;
         if (host.tracing()) {
-            String sentence = "discarded the token of " + ElectionRing.nameOf(token.candidate()) + ", " + why;
+            String sentence = "discarded " + nameOf(token) + ", " + why;
             host.trace(event(TraceKind.TOKEN_SWALLOWED, token.candidate(), sentence, sender.uid(), token.number())
                     .withDiscard(discard));
         }
@@ -116,9 +115,26 @@ final class ElectionTrace implements ElectionObserver {
 
     @Override
     public void onAnnounced(NodeRef sender, Message.Elected elected, boolean endsAttempt) {
-        if (endsAttempt) {
-            String sentence = elected.leader().shortForm() + " was elected for epoch " + elected.epoch();
-            step(TraceKind.ELECTED, elected.leader(), sentence, sender.uid(), elected.number());
+        String sentence = elected.leader().shortForm() + " was elected for epoch " + elected.epoch();
+        step(
+                endsAttempt ? TraceKind.ELECTED : TraceKind.ELECTED_RECEIVED,
+                elected.leader(),
+                sentence,
+                sender.uid(),
+                elected.number());
+    }
+
+    @Override
+    public void onAnnouncementEnded(NodeRef sender, Message.Elected elected) {
+        if (host.tracing()) {
+            boolean isBack = elected.leader().equals(self);
+            String sentence = isBack
+                    ? "own announcement returned"
+                    : "discarded a repeated announcement of " + elected.leader().shortForm();
+            TraceEvent event = event(
+                            TraceKind.ELECTED_RECEIVED, elected.leader(), sentence, sender.uid(), elected.number())
+                    .with(ring.view().foundation(), elected.epoch(), 0, null);
+            host.trace(isBack ? event : event.withDiscard(Discard.SUPERSEDED));
         }
     }
 
@@ -127,7 +143,7 @@ final class ElectionTrace implements ElectionObserver {
     public void onSending(NodeRef successor, Message message, boolean isRepair) {
         Uid to = successor.uid();
         if (message instanceof Message.Token token) {
-            String sentence = "sent the token of " + ElectionRing.nameOf(token.candidate()) + " to " + to.shortForm();
+            String sentence = "sent " + nameOf(token) + " to " + to.shortForm();
             step(
                     isRepair ? TraceKind.TOKEN_REPAIRED : TraceKind.TOKEN_SENT,
                     token.candidate(),
@@ -147,6 +163,12 @@ final class ElectionTrace implements ElectionObserver {
         if (sentence != null) {
             step(TraceKind.SKIPPED, member, sentence, Uid.NOBODY, 0);
         }
+    }
+
+    private static String nameOf(Message.Token token) {
+        return token.candidate().isNobody()
+                ? "the empty token"
+                : "the token of " + token.candidate().shortForm();
     }
 
     private void step(TraceKind kind, Uid subject, String sentence, Uid peer, long number) {

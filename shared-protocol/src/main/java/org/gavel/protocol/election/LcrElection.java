@@ -147,10 +147,12 @@ public final class LcrElection {
                 && ring.view().isNewerThan(elected.view());
         ViewId view = isOvertaken ? ring.view() : elected.view();
         long lowestEpoch = Math.max(epoch, concludedEpoch);
-        if (!gate.admit(sender, view, elected.epoch(), lowestEpoch, elected.number(), elected.hops())
-                || elected.leader().equals(self.uid())
-                || elected.epoch() <= epoch && !nominee.isNobody()) {
-            return; // It is stale, has finished its lap, or was repeated by a repair.
+        if (!gate.admit(sender, view, elected.epoch(), lowestEpoch, elected.number(), elected.hops())) {
+            return;
+        }
+        if (elected.leader().equals(self.uid()) || elected.epoch() <= epoch && !nominee.isNobody()) {
+            report(observer -> observer.onAnnouncementEnded(sender, elected));
+            return;
         }
         if (!(isRunning() && elected.epoch() == epoch) && elected.epoch() > concludedEpoch) {
             beginAttempt(elected.epoch(), "announcement from " + sender, false);

@@ -21,11 +21,10 @@ import org.gavel.protocol.wire.Succession.Phases;
  * @param sinceMs when the previous leader was first suspected, or else when the election began, by the wall clock of
  *     the reporting node
  * @param atMs when the new leader began to serve
- * @param durationMs the one figure that every reader gives for the change: the sum of its phases, or else the time
- *     since the first suspicion
+ * @param durationMs the sum of the recorded phases, which includes the silence. Only JSON has these two
+ * @param time the figures that people read
  * @param candidates the candidates that the winning token has passed; empty if there was no election
- * @param messages the tokens that the winning one has added up, and one announcement for each member
- * @param isWhole true if the counts are exact, and false if they are lower bounds
+ * @param lcr the tokens and announcements
  * @param rounds the number of elections needed; only the last one produced a leader
  * @param lost the number of entries that were known to be committed and that the new leader lacks
  * @param forgotten true if an operator removed replicas from the quorum. Entries that only they held are lost, and
@@ -48,9 +47,9 @@ public record ElectionAccount(
         long atMs,
         long durationMs,
         Phases phases,
+        FailoverTime time,
         List<Uid> candidates,
-        int messages,
-        boolean isWhole,
+        ElectionMessages lcr,
         int rounds,
         long lost,
         boolean forgotten,
@@ -91,6 +90,15 @@ public record ElectionAccount(
         String auction(long group);
     }
 
+    public int messages() {
+        return lcr.all().size();
+    }
+
+    /** Returns true if the counts are exact, and false if they are lower bounds. */
+    public boolean isWhole() {
+        return lcr.isWhole();
+    }
+
     public boolean isOfRing() {
         return group == Links.RING_GROUP;
     }
@@ -119,7 +127,7 @@ public record ElectionAccount(
     /** The time since a node lost contact is not the election's duration, because the leader may have kept serving. */
     private String delay() {
         boolean suspected = reelection != null && reelection.reason() == Reelection.Reason.LOST_CONTACT;
-        return suspected ? "After " + duration(durationMs) + ", " : "";
+        return suspected ? "After " + time.total() + ", " : "";
     }
 
     private String change(Names names) {
@@ -127,9 +135,9 @@ public record ElectionAccount(
         String tookOver = isOfRing() ? "took over as manager" : "took over " + names.auction(group);
         return switch (cause) {
             case FIRST -> "is the first " + role + (isOfRing() && another ? " of another ring" : "");
-            case ITSELF -> "was re-elected " + role + (delay().isEmpty() ? " in " + duration(durationMs) : "");
+            case ITSELF -> "was re-elected " + role + (delay().isEmpty() ? " in " + time.total() : "");
             case UNKNOWN -> tookOver; // No event shows when the previous leader was first suspected.
-            case ENDED, SILENT, YIELDED -> tookOver + " in " + duration(durationMs);
+            case ENDED, SILENT, YIELDED -> tookOver + " in " + time.total();
         };
     }
 
@@ -138,8 +146,8 @@ public record ElectionAccount(
         if (!candidates.isEmpty()) {
             details.add(why());
         }
-        if (messages > 0) {
-            details.add((isWhole ? "" : "at least ") + messages + (messages == 1 ? " message" : " messages"));
+        if (messages() > 0) {
+            details.add(lcr.figure() + (messages() == 1 ? " message" : " messages"));
         }
         return details.isEmpty() ? "" : " (" + String.join(", ", details) + ")";
     }
@@ -160,21 +168,24 @@ public record ElectionAccount(
         return name.endsWith(node.shortForm()) ? name : name + " (" + node.shortForm() + ")";
     }
 
-    /** Returns the phases as a sentence, or an empty string if none was measured. */
-    public String phasesSentence() {
+    /** Returns the phases and the silence before them as sentences, or an empty string if none was measured. */
+    public String phasesSentence(Names names) {
         List<String> known = new ArrayList<>();
-        if (cause.isFailure()) {
-            known.add("the silence " + phase(phases.silenceMs()));
+        if (hasSuspicionPhase()) {
+            known.add("suspicion " + time.suspicion());
         }
         if (!candidates.isEmpty()) {
-            known.add("the election " + phase(phases.electionMs()));
+            known.add("election " + time.election());
         }
-        known.add("promises and the log " + phase(phases.recoveryMs()));
-        return phases.equals(Phases.NONE) ? "" : "The phases: " + String.join(", ", known) + ".";
+        known.add("promises and log " + time.recovery());
+        return time.recoveryMs() == Succession.UNKNOWN
+                ? ""
+                : ("The phases: " + String.join(", ", known) + ". " + time.lastHeard(names.node(former))).strip();
     }
 
-    private static String phase(long ms) {
-        return ms == Succession.UNKNOWN ? "was not measured" : "took " + duration(ms);
+    /** Returns whether any time before the election belongs to the change. */
+    public boolean hasSuspicionPhase() {
+        return cause.isFailure() || time.suspicionMs() > 0;
     }
 
     /** Returns why this candidate won, or an empty string if there was no election. */
@@ -182,7 +193,7 @@ public record ElectionAccount(
         if (candidates.isEmpty()) {
             return "";
         }
-        String attempts = rounds <= 1 ? "" : isWhole ? ", " + ordinal(rounds) + " attempt" : ", several attempts";
+        String attempts = rounds <= 1 ? "" : isWhole() ? ", " + ordinal(rounds) + " attempt" : ", several attempts";
         return (candidates.size() == 1 ? "only candidate" : "highest ID of " + candidates.size() + " candidates")
                 + attempts;
     }

@@ -40,8 +40,8 @@ public final class ElectionAccounts {
      */
     public static final long SETTLE_MS = 400;
     /**
-     * The wait for a leader's own report. If the leader has crashed, the reports of its followers are used after this
-     * time.
+     * The wait for a leader's own report, and for the end of its announcement's lap. If the leader has crashed, the
+     * reports of its followers are used after this time.
      */
     public static final long LEADER_REPORT_WAIT_MS = 3_000;
 
@@ -111,7 +111,10 @@ public final class ElectionAccounts {
                 events.poll();
             }
             events.add(event);
-            nextMs = Math.min(nextMs, dueMs(event));
+            // The end of an announcement's lap can make a report due that has been waiting for it.
+            boolean isLastHop = event.is(TraceKind.ELECTED_RECEIVED)
+                    || event.is(TraceKind.ELECTED_SENT) && event.peer().equals(event.subject());
+            nextMs = Math.min(nextMs, isLastHop ? event.atMs() + SETTLE_MS : dueMs(event));
         }
     }
 
@@ -135,7 +138,8 @@ public final class ElectionAccounts {
 
     /**
      * Returns the accounts not yet returned of all leaders that began to serve at least {@link #SETTLE_MS} before this
-     * time. If only replicas report a leader, {@link #LEADER_REPORT_WAIT_MS} applies instead.
+     * time. If only replicas report a leader, or its announcement is still on its way, {@link #LEADER_REPORT_WAIT_MS}
+     * applies instead.
      */
     public List<ElectionAccount> take(long untilMs) {
         if (untilMs < nextMs) {
@@ -175,9 +179,22 @@ public final class ElectionAccounts {
         if (event.succession() == null) {
             return Long.MAX_VALUE;
         }
-        return event.atMs()
-                + (isMisdated(event) ? event.clockErrorMs() : 0)
-                + (event.is(TraceKind.SERVING) ? SETTLE_MS : leaderReportWaitMs);
+        long atMs = event.atMs() + (isMisdated(event) ? event.clockErrorMs() : 0);
+        if (!event.is(TraceKind.SERVING)) {
+            return atMs + leaderReportWaitMs;
+        }
+        // The nodes join a ring's founder at once, so its announcement rarely finishes its lap.
+        boolean isBootstrap =
+                event.group() == Links.RING_GROUP && event.succession().formerEpoch() == 0;
+        if (isBootstrap || !ElectionMessages.expectsLap(event.succession())) {
+            return atMs + SETTLE_MS;
+        }
+        return events.stream()
+                .filter(hop -> hop.facts() != null
+                        && hop.facts().log() == event.facts().log()
+                        && ElectionMessages.endsLap(hop, event.succession()))
+                .mapToLong(hop -> Math.max(atMs, hop.atMs()) + SETTLE_MS)
+                .reduce(atMs + leaderReportWaitMs, Math::min);
     }
 
     private static boolean isMisdated(TraceEvent event) {
@@ -199,29 +216,16 @@ public final class ElectionAccounts {
      * until all nodes know the new one.
      */
     public List<TraceEvent> events(ElectionAccount account) {
-        Set<TraceEvent> seen = new HashSet<>();
-        List<TraceEvent> own = events.stream()
-                .filter(event -> event.atMs() + event.clockErrorMs() >= account.sinceMs()
-                        && event.atMs() <= account.atMs() + SETTLE_MS
-                        && belongsTo(event, account)
-                        && seen.add(event.at(0, 0)))
-                .toList();
-        return LogicalOrder.ofElection(own, account.sinceMs());
-    }
-
-    private static boolean belongsTo(TraceEvent event, ElectionAccount account) {
-        if (event.facts() == null) {
-            return !account.former().isNobody()
-                    && !event.is(TraceKind.START)
-                    && !event.is(TraceKind.LEFT)
-                    && (event.subject().equals(account.former())
-                            || event.group() == account.group() && event.node().equals(account.former()));
-        }
-        boolean bootstraps = account.isOfRing() && account.cause() == Cause.FIRST && event.group() == Links.NODE_GROUP;
-        return bootstraps
-                || event.facts().log() == account.log()
-                        && event.epoch() > account.formerEpoch()
-                        && event.epoch() <= account.epoch();
+        return new ElectionScope(
+                        account.group(),
+                        account.log(),
+                        account.formerEpoch(),
+                        account.epoch(),
+                        account.former(),
+                        account.cause(),
+                        account.sinceMs(),
+                        account.atMs())
+                .select(events);
     }
 
     // ---------------------------------------------------------------- Wording one record
@@ -242,6 +246,8 @@ public final class ElectionAccounts {
                 .sorted(Comparator.comparingLong(TraceEvent::atMs))
                 .toList();
         Finding finding = record.election().cause().finding();
+        ElectionScope scope = new ElectionScope(
+                report.group(), log, record.formerEpoch(), record.epoch(), former, cause, sinceMs(report), atMs);
         return new ElectionAccount(
                 report.group(),
                 log,
@@ -250,13 +256,13 @@ public final class ElectionAccounts {
                 former,
                 record.formerEpoch(),
                 cause,
-                sinceMs(report),
+                scope.sinceMs(),
                 atMs,
                 durationMs(record),
                 record.phases(),
+                FailoverTime.in(report),
                 nomination.members(Part.CANDIDATE),
-                record.effort().messages(),
-                record.effort().isWhole(),
+                ElectionMessages.of(record, scope.select(events)),
                 record.effort().rounds(),
                 record.adoptedIndex() == Succession.UNKNOWN
                         ? ElectionAccount.LOST_UNKNOWN
@@ -284,7 +290,8 @@ public final class ElectionAccounts {
     /** A record's ages lack the time that its tokens spent on the network, so events just before it count too. */
     private long sinceMs(TraceEvent report) {
         Succession record = report.succession();
-        long recordedMs = report.atMs() - report.facts().recordedAgoMs() - record.sinceAgoMs();
+        long recordedMs = report.atMs() - report.facts().recordedAgoMs() - FailoverTime.beganAgoMs(record);
+        long lapMs = record.own() == null ? 0 : record.own().joinedAgoMs();
         return record.phases().equals(Phases.NONE)
                 ? recordedMs
                 : events.stream()
@@ -294,7 +301,7 @@ public final class ElectionAccounts {
                                         && event.epoch() > record.formerEpoch()
                                 : event.subject().equals(record.former()))
                         .mapToLong(TraceEvent::atMs)
-                        .filter(ms -> ms >= recordedMs - SETTLE_MS)
+                        .filter(ms -> ms >= recordedMs - SETTLE_MS - lapMs)
                         .reduce(recordedMs, Math::min);
     }
 

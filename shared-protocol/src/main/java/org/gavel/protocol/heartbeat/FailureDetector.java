@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -237,6 +238,7 @@ public final class FailureDetector {
     private void reportUnlessQuiet(Peer peer) {
         if (peer.health == Health.OVERDUE && !peer.suspicion.isQuiet()) {
             peer.health = Health.SUSPECTED;
+            peer.suspicion.reportedMs = host.nowMs();
             trace(TraceKind.SUSPECTED, peer, "suspects " + peer.node + ": " + peer.suspicion.cause.sentence());
             listener.onSuspicionChanged(peer.node);
         }
@@ -549,7 +551,12 @@ public final class FailureDetector {
                 || suspicion.saidGoodbye
                 || host.processState(peer.node.process()) == Host.ProcessState.ENDED;
         Death death = new Death(
-                peer.node, suspicion.cause, crashed, exited, suspicion.cause.sentence() + findings, suspicion.beganMs);
+                peer.node,
+                suspicion.cause,
+                crashed,
+                exited,
+                suspicion.cause.sentence() + findings,
+                Objects.requireNonNullElse(suspicion.reportedMs, host.nowMs()));
         peer.health = health;
         peer.death = death;
         peer.runsHere = false;

@@ -43,6 +43,8 @@ final class Suspicion {
     Evidence evidence;
     Source source;
 
+    /** When the suspicion was reported, after its quiet rounds, or null. */
+    Long reportedMs;
     /** Whether the peer's own {@code Goodbye} has arrived. */
     boolean saidGoodbye;
 

@@ -53,6 +53,8 @@ public enum TraceKind implements Worded {
     NOMINATED,
     ELECTED_SENT,
     ELECTED,
+    /** An announcement has arrived that tells its receiver nothing new, as when it is back at the winner. */
+    ELECTED_RECEIVED,
 
     // The roles in a replicated group.
     CANDIDATE,

@@ -9,8 +9,9 @@ import org.gavel.protocol.identity.Uid;
  * Every reader words this one record, and no decision reads it.
  *
  * <p>Tokens collect the cause, each member's part and the messages that each has sent ({@code ElectionRecorder}). The
- * winner adds one announcement for each member. That lap is still in flight, and finishes even if a new view overtakes
- * it. The tokens are a lower bound if a member was lost or had another view.
+ * winner adds one announcement for each member. That lap is still in flight and may be cut short, so readers count its
+ * hops from their events ({@code ElectionMessages}). The tokens are a lower bound if a member was lost or had another
+ * view.
  *
  * <p>The predecessor is the leader of the adopted log's last entry, even if it never served.
  *
@@ -25,6 +26,7 @@ import org.gavel.protocol.identity.Uid;
  * @param adoptedIndex where the adopted log ends, or {@link #UNKNOWN}
  * @param election the cause, and the members' parts, of which there are none if no election was held
  * @param sinceAgoMs how long before this record the predecessor was first suspected, or else the change began
+ * @param own null if no election was held, if the winner cannot tell when it began, and in records of earlier versions
  */
 public record Succession(
         long epoch,
@@ -36,11 +38,36 @@ public record Succession(
         Effort effort,
         Phases phases,
         long sinceAgoMs,
-        Occasion occasion) {
+        Occasion occasion,
+        OwnTimes own) {
+
     /** Stands for a figure that nobody has measured. */
     public static final long UNKNOWN = -1;
 
     public static final ElectionRecord NO_ELECTION = new ElectionRecord(ElectionCause.NONE, Map.of());
+
+    /** Creates a record without the winner's own times. */
+    public Succession(
+            long epoch,
+            Uid leader,
+            Uid former,
+            long formerEpoch,
+            long adoptedIndex,
+            ElectionRecord election,
+            Effort effort,
+            Phases phases,
+            long sinceAgoMs,
+            Occasion occasion) {
+        this(epoch, leader, former, formerEpoch, adoptedIndex, election, effort, phases, sinceAgoMs, occasion, null);
+    }
+
+    /**
+     * What the winner's clock alone has measured, counted back from this record. These times are exact on any network.
+     *
+     * @param suspectedAgoMs since the winner began to doubt its predecessor; 0 if it never did
+     * @param joinedAgoMs since it sent or received its first token
+     */
+    public record OwnTimes(long suspectedAgoMs, long joinedAgoMs) {}
 
     /**
      * What the election has cost.

@@ -8,21 +8,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.gavel.protocol.explain.ElectionMessage;
+import org.gavel.protocol.explain.ElectionMessage.Kind;
 import org.gavel.protocol.explain.MessageKey;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
 
-/** One attempt to elect a leader: the events of one epoch, with each token's sending joined to its receipt. */
+/** One attempt to elect a leader: the events of one epoch, and their messages. */
 final class Attempt {
     /** Keeps the IDs of the messages of different attempts apart. */
     private static final long IDS_PER_ATTEMPT = 1_000_000;
 
-    private static final Set<TraceKind> TOKEN_RECEIPTS =
-            Set.of(TraceKind.TOKEN_PASSED, TraceKind.TOKEN_SWALLOWED, TraceKind.NOMINATED);
-
     private final long epoch;
     private final List<TraceEvent> events;
+    private final List<ElectionMessage> messages;
     private final Map<MessageKey, Hop> hops = new LinkedHashMap<>();
     private final Map<Uid, Hop> lastEndedAt = new HashMap<>();
     private long lastId;
@@ -36,26 +36,33 @@ final class Attempt {
         this.epoch = epoch;
         this.events = events;
         lastId = epoch * IDS_PER_ATTEMPT;
-        events.forEach(this::read);
+        messages = ElectionMessage.in(events);
+        Map<MessageKey, ElectionMessage> tokens = new HashMap<>();
+        messages(Kind.TOKEN).forEach(token -> tokens.put(MessageKey.of(token.firstEvent()), token));
+        events.forEach(event -> link(event, tokens));
     }
 
-    private void read(TraceEvent event) {
+    /** Finds the hop that has caused each one. */
+    private void link(TraceEvent event, Map<MessageKey, ElectionMessage> tokens) {
         if (event.is(TraceKind.SKIPPED)) {
-            for (Hop hop : hops.values()) {
-                if (!hop.hasEnded()
-                        && hop.from().equals(event.node())
-                        && hop.to().equals(event.subject())) {
-                    hop.end(event);
-                    lastEndedAt.put(event.node(), hop);
-                }
+            hops.values().stream()
+                    .filter(hop -> tokens.get(MessageKey.of(hop.firstEvent())).skip() == event)
+                    .forEach(hop -> lastEndedAt.put(event.node(), hop));
+        } else if (tokens.containsKey(MessageKey.of(event))) {
+            Hop hop = hops.computeIfAbsent(
+                    MessageKey.of(event),
+                    key -> new Hop(
+                            nextId(),
+                            tokens.get(key),
+                            event.isSending() ? lastEndedAt.get(event.node()) : carrierTo(event)));
+            if (event.isReceipt()) {
+                lastEndedAt.merge(event.node(), hop, (before, next) -> next.round() >= before.round() ? next : before);
             }
-        } else if (event.isSending() && (event.is(TraceKind.TOKEN_SENT) || event.is(TraceKind.TOKEN_REPAIRED))) {
-            hops.putIfAbsent(MessageKey.of(event), new Hop(nextId(), event, lastEndedAt.get(event.node())));
-        } else if (event.isReceipt() && TOKEN_RECEIPTS.contains(event.type())) {
-            Hop hop = hops.computeIfAbsent(MessageKey.of(event), key -> new Hop(nextId(), event, carrierTo(event)));
-            hop.end(event);
-            lastEndedAt.merge(event.node(), hop, (before, next) -> next.round() >= before.round() ? next : before);
         }
+    }
+
+    List<ElectionMessage> messages(Kind kind) {
+        return messages.stream().filter(message -> message.kind() == kind).toList();
     }
 
     /** Returns the hop that brought the token to a sender whose own events are missing, or null. */

@@ -16,6 +16,9 @@ final class Captions {
 
     private static final String RULE = "Only the highest ID gets all the way round, back to its sender.";
 
+    private static final String EMPTY_RULE =
+            "An empty token comes from a node that is no candidate. It only calls the next candidate to send its ID.";
+
     private final ElectionEvidence evidence;
     private final Names names;
     private final String office;
@@ -79,7 +82,9 @@ final class Captions {
         String headline = senders.isEmpty()
                 ? name(starter) + " starts the election with an empty token"
                 : subject(senders, "sends its ID", "send their IDs") + " round the ring";
-        if (evidence.isOfRing()) {
+        if (senders.isEmpty()) {
+            return new Caption(headline, EMPTY_RULE);
+        } else if (evidence.isOfRing()) {
             return new Caption(
                     headline,
                     relayed ? "Only idle nodes are candidates. Nodes in an auction just relay tokens." : RULE);
@@ -97,16 +102,17 @@ final class Captions {
     Caption arrival(Hop hop, Uid rival) {
         String receiver = name(hop.to());
         String token = token(hop.candidate());
+        String rule = hop.candidate().isNobody() ? EMPTY_RULE : RULE;
         if (hop.isSkipped()) {
             return new Caption(
                     receiver + " does not take " + token + ", so " + name(hop.from()) + " skips it",
                     "The ring closes around a node that does not answer.");
         } else if (hop.fate() == Flight.Fate.DISCARDED) {
-            return new Caption(receiver + " discards " + token + whyDiscarded(hop, rival), RULE);
+            return new Caption(receiver + " discards " + token + whyDiscarded(hop, rival), rule);
         }
         boolean lower = rival.compareTo(hop.candidate()) < 0;
         return new Caption(
-                receiver + " passes " + token + " on" + (lower ? ", because its own ID is lower" : ""), RULE);
+                receiver + " passes " + token + " on" + (lower ? ", because its own ID is lower" : ""), rule);
     }
 
     Caption relay(List<Uid> relays, Uid candidate) {
@@ -123,7 +129,9 @@ final class Captions {
         if (hop.isOfDeadCandidate()) {
             return ", because its candidate has failed";
         } else if (hop.candidate().isNobody()) {
-            return rival.equals(hop.to()) ? ", because it is a candidate itself" : "";
+            return rival.equals(hop.to())
+                    ? ", because it is a candidate itself"
+                    : ", because it has sent a token already";
         } else if (rival.compareTo(hop.candidate()) > 0) {
             return rival.equals(hop.to())
                     ? ", because its own ID is higher"

@@ -3,28 +3,26 @@ package org.gavel.desktop.model.election;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.gavel.protocol.explain.ElectionMessage;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.ElectionRecord.Discard;
 
-/** One token's way from a node to its successor. Either of its two events may be missing. */
+/** A token of the election's list of messages, with its place in the replay. */
 final class Hop {
     private final long id;
-    private final TraceEvent first;
+    private final ElectionMessage message;
     private final Hop cause;
     private final int round;
-    private TraceEvent receipt;
 
     /**
      * Creates a hop.
      *
-     * @param first the sending, or the receipt if the sending was not reported
      * @param cause the last hop that ended at the sender before this one began, or null
      */
-    Hop(long id, TraceEvent first, Hop cause) {
+    Hop(long id, ElectionMessage message, Hop cause) {
         this.id = id;
-        this.first = first;
+        this.message = message;
         this.cause = cause;
         round = cause == null ? 1 : cause.round + 1;
     }
@@ -43,47 +41,50 @@ final class Hop {
     }
 
     Uid candidate() {
-        return first.subject();
+        return message.carries();
     }
 
     Uid from() {
-        return first.isSending() ? first.node() : first.peer();
+        return message.from();
     }
 
     Uid to() {
-        return first.isSending() ? first.peer() : first.node();
+        return message.to();
     }
 
-    /** Records how the hop ended: with a receipt, or with its sender skipping the receiver. */
-    void end(TraceEvent event) {
-        receipt = event;
+    /** Returns the receipt, or else the event in which the sender skipped the receiver, or else null. */
+    TraceEvent end() {
+        return message.receipt() == null ? message.skip() : message.receipt();
     }
 
     boolean hasEnded() {
-        return receipt != null;
+        return end() != null;
     }
 
     boolean isSkipped() {
-        return hasEnded() && receipt.is(TraceKind.SKIPPED);
+        return message.fate() == ElectionMessage.Fate.SKIPPED;
     }
 
     boolean isOfDeadCandidate() {
-        return receipt.isDiscard(Discard.CANDIDATE_DEAD);
+        return end().isDiscard(Discard.CANDIDATE_DEAD);
     }
 
     Flight.Fate fate() {
-        return switch (hasEnded() ? receipt.type() : TraceKind.TOKEN_PASSED) {
-            case TOKEN_SWALLOWED -> Flight.Fate.DISCARDED;
-            case NOMINATED -> Flight.Fate.RETURNED;
+        return switch (message.fate()) {
+            case DISCARDED -> Flight.Fate.DISCARDED;
+            case RETURNED -> Flight.Fate.RETURNED;
             default -> Flight.Fate.PASSED;
         };
     }
 
     TraceEvent firstEvent() {
-        return first;
+        return message.firstEvent();
     }
 
     List<TraceEvent> events() {
-        return Stream.of(first, receipt).filter(Objects::nonNull).distinct().toList();
+        return Stream.of(firstEvent(), end())
+                .filter(Objects::nonNull)
+                .distinct()
+                .toList();
     }
 }

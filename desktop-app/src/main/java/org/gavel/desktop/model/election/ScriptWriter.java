@@ -15,6 +15,8 @@ import org.gavel.desktop.model.election.Step.Caption;
 import org.gavel.desktop.model.election.Step.Cast;
 import org.gavel.desktop.model.election.Step.TokenState;
 import org.gavel.protocol.explain.ElectionAccount.Names;
+import org.gavel.protocol.explain.ElectionMessage;
+import org.gavel.protocol.explain.ElectionMessages;
 import org.gavel.protocol.explain.LogicalOrder;
 import org.gavel.protocol.explain.Nomination;
 import org.gavel.protocol.identity.Uid;
@@ -102,23 +104,12 @@ public final class ScriptWriter {
         if (!isFinished()) {
             return all;
         }
-        Set<Uid> side = new HashSet<>(Set.of(evidence.leader()));
-        all.stream()
+        List<Uid> partners = all.stream()
                 .filter(event ->
                         event.node().equals(evidence.leader()) && event.facts().parties() != null)
-                .forEach(event -> side.addAll(event.facts().parties()));
-        List<TraceEvent> receipts = all.stream().filter(TraceEvent::isReceipt).toList();
-        int before;
-        do {
-            before = side.size();
-            for (TraceEvent receipt : receipts) {
-                if (side.contains(receipt.node()) || side.contains(receipt.peer())) {
-                    side.add(receipt.node());
-                    side.add(receipt.peer());
-                }
-            }
-        } while (side.size() > before);
-        return all.stream().filter(event -> side.contains(event.node())).toList();
+                .flatMap(event -> event.facts().parties().stream())
+                .toList();
+        return ElectionMessages.ofSide(evidence.leader(), partners, all);
     }
 
     private List<Attempt> attempts() {
@@ -177,23 +168,26 @@ public final class ScriptWriter {
     }
 
     private void writeAnnouncement(Attempt attempt, Uid nominee) {
-        Map<Uid, TraceEvent> sentBy = new HashMap<>();
-        attempt.all(TraceKind.ELECTED_SENT).stream()
-                .filter(event -> event.subject().equals(nominee))
-                .forEach(event -> sentBy.put(event.node(), event));
-        List<TraceEvent> lap = new ArrayList<>();
-        for (TraceEvent sent = sentBy.remove(nominee); sent != null; sent = sentBy.remove(sent.peer())) {
-            lap.add(sent);
-        }
+        List<ElectionMessage> lap = attempt.messages(ElectionMessage.Kind.ANNOUNCEMENT).stream()
+                .filter(message -> message.carries().equals(nominee))
+                .toList();
         List<Flight> flights = new ArrayList<>();
         for (int i = 0; i < lap.size(); i++) {
             Span time = new Span(i / (double) lap.size(), (i + 1.0) / lap.size());
-            TraceEvent sent = lap.get(i);
-            flights.add(flight(attempt, Flight.Kind.ANNOUNCEMENT, nominee, sent.node(), sent.peer(), time));
+            ElectionMessage sent = lap.get(i);
+            flights.add(flight(attempt, Flight.Kind.ANNOUNCEMENT, nominee, sent.from(), sent.to(), time));
         }
         if (!lap.isEmpty()) {
             Caption caption = captions.announcement(nominee);
-            add(attempt.epoch() + "/announced", Stage.NOMINATED, caption, lap, flights, nominated(nominee, List.of()));
+            List<TraceEvent> shown =
+                    lap.stream().map(ElectionMessage::firstEvent).toList();
+            add(
+                    attempt.epoch() + "/announced",
+                    Stage.NOMINATED,
+                    caption,
+                    shown,
+                    flights,
+                    nominated(nominee, List.of()));
         }
     }
 

@@ -22,7 +22,7 @@ record ChartedFailover(Election election, String change, String role, Marker mar
         String office = account.isOfRing() ? "Manager" : "Auctioneer" + auction(account.group(), view);
         String role = account.cause() == Cause.YIELDED ? office + " · handover, no failure" : office;
         String name = leader + (replaced ? " took over" : " elected");
-        long fromMs = isTimed(account) ? account.atMs() - account.durationMs() : account.atMs();
+        long fromMs = isTimed(account) ? account.atMs() - account.time().totalMs() : account.atMs();
         return new ChartedFailover(election, change, role, new Marker(fromMs, account.atMs(), name, election));
     }
 
@@ -52,6 +52,6 @@ record ChartedFailover(Election election, String change, String role, Marker mar
     }
 
     String duration() {
-        return isTimed(election.account()) ? ElectionAccount.duration(durationMs()) : "not timed";
+        return isTimed(election.account()) ? election.account().time().total() : "not timed";
     }
 }

@@ -191,7 +191,7 @@ final class ActivityModel {
             detail = group + ": " + Character.toLowerCase(detail.charAt(0)) + detail.substring(1);
         }
         // A non-breaking space keeps the number and its unit on one line.
-        String time = ElectionAccount.duration(account.durationMs()).replace(' ', '\u00a0');
+        String time = account.time().total().replace(' ', '\u00a0');
         return new ActivityEntry(
                 election.atMs(),
                 account.isOfRing() ? Kind.MANAGER : Kind.AUCTIONEER,

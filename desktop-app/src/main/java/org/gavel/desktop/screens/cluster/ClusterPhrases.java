@@ -41,9 +41,12 @@ final class ClusterPhrases {
                 .orElse(auctionId);
     }
 
-    /** Returns a text such as "auctioneer of Banker's lamp" or "manager". */
+    /** Returns a text such as "auctioneer of Banker's lamp", "manager", or both joined by "and". */
     static String duty(NodeView node, List<BoardLine> board) {
-        return duty(node.role(), node.auctionId(), board);
+        return duty(node.role(), node.auctionId(), board)
+                + node.otherRole()
+                        .map(other -> " and " + duty(other, node.auctionId(), board))
+                        .orElse("");
     }
 
     static String duty(Role role, String auctionId, List<BoardLine> board) {

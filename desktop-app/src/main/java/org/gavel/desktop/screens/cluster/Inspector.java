@@ -113,7 +113,8 @@ final class Inspector {
     void show(NodeView node, ClusterView view, String auctionInFocus) {
         shown = node.uid();
         InspectorSummary model = new InspectorSummary(node, view);
-        mark.setKind(RoleMark.Kind.of(node, view));
+        NodeView inFocus = node.in(auctionInFocus);
+        mark.setKind(RoleMark.Kind.of(inFocus, view));
         glyph.setContent(
                 switch (mark.kind()) {
                     case MANAGER -> Glyphs.CROWN_OUTLINE;
@@ -124,8 +125,10 @@ final class Inspector {
                 });
         name.setText(node.name());
         uid.setText("ID " + node.shortUid());
-        duty.setText(ReadingOrder.leftToRight(model.duty(desk.board().get())));
-        GlossaryTerm.attach(duty, node.role() == Role.FORMER ? "" : node.role().word());
+        duty.setText(ReadingOrder.leftToRight(
+                new InspectorSummary(inFocus, view).duty(desk.board().get())));
+        GlossaryTerm.attach(
+                duty, inFocus.role() == Role.FORMER ? "" : inFocus.role().word());
         Visibility.show(model.hasReported(), beliefs);
         beliefs.show(NodeBeliefs.of(node, view, auctionInFocus));
         showStatus(model.status());

@@ -90,7 +90,10 @@ final class MachinesCard extends VBox {
                 machine.address(),
                 state,
                 machine.nodes().stream()
-                        .map(node -> new Guest(node.name(), Kind.of(node, focus.view()), focus.isElsewhere(node)))
+                        .map(node -> new Guest(
+                                node.name(),
+                                Kind.of(node.in(focus.auctionId()), focus.view()),
+                                focus.isElsewhere(node.in(focus.auctionId()))))
                         .toList());
     }
 

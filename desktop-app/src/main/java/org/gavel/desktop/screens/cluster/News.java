@@ -58,7 +58,8 @@ record News(Urgency urgency, List<String> lines) {
         boolean split = sides.isPresent();
         troubled.stream().filter(GroupAccount::isOfRing).forEach(ring -> explain(ring, lines));
         lines.addAll(sentences(banners, Banner.Kind.POWER_OFF));
-        injected.lines().forEach(fault -> lines.add(sentence(fault, split)));
+        List<InjectedFaults.Line> faults = injected.lines();
+        faults.stream().filter(fault -> !fault.isKeptDown()).forEach(fault -> lines.add(sentence(fault, split)));
         if (!split && !view.power().isCut() && !view.isStale() && !view.isCutOff()) {
             MachineView.several(view).stream()
                     .filter(machine -> machine.nodes().size() > 1 && !machine.isResponding())
@@ -78,6 +79,8 @@ record News(Urgency urgency, List<String> lines) {
         if (!lines.isEmpty() && !result.isEmpty() && troubled.isEmpty()) {
             lines.add(result);
         }
+        // A node that is kept down has merely crashed, and the election that follows is the news.
+        faults.stream().filter(InjectedFaults.Line::isKeptDown).forEach(down -> lines.add(sentence(down, split)));
         lines.addAll(view.isStale() ? 0 : lines.size(), warnings);
         lines.addAll(sentences(banners, Banner.Kind.NOTICE));
         Urgency urgency = fault ? Urgency.FAULT : lines.isEmpty() ? Urgency.CALM : Urgency.WARNING;

@@ -248,7 +248,9 @@ record VotesModel(
         return new Row(
                 member.uid(),
                 member.name(),
-                view.node(member.uid()).map(node -> Kind.of(node, view)).orElse(Kind.UNKNOWN),
+                view.node(member.uid())
+                        .map(node -> Kind.of(node.in(account.auctionId()), view))
+                        .orElse(Kind.UNKNOWN),
                 standing(member, account, view),
                 tone(member, account).styleClass(),
                 columns,

@@ -82,8 +82,8 @@ final class Projection {
      */
     static ClusterView at(ClusterView view, ClusterView origin, Playback playback, double motion) {
         Projection projection = new Projection(
-                view,
-                origin,
+                view.in(playback.script().auctionId()),
+                origin.in(playback.script().auctionId()),
                 playback.script(),
                 playback.step().stage(),
                 playback.step().cast(),

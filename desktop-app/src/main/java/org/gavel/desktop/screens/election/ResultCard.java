@@ -20,6 +20,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 /** The card that sums up an election after its last step. */
 final class ResultCard {
     private final VBox root;
+    private final PhaseBar phases = new PhaseBar();
     private ResultModel shown;
 
     @FXML
@@ -35,9 +36,6 @@ final class ResultCard {
     private HBox bar;
 
     @FXML
-    private HBox phases;
-
-    @FXML
     private HBox figures;
 
     @FXML
@@ -50,6 +48,8 @@ final class ResultCard {
         root = Fxml.load(this, "result-card.fxml");
 
         Labels.allowShortening(headline);
+        bar.getChildren().add(0, phases);
+        HBox.setHgrow(phases, Priority.ALWAYS);
         detail.setTooltip(new Tooltip());
         replay.setGraphic(new FontIcon(Feather.ROTATE_CCW));
         replay.setOnAction(event -> onReplay.run());
@@ -57,10 +57,9 @@ final class ResultCard {
         close.setOnAction(event -> onClose.run());
         Tooltip.install(
                 figures,
-                new Tooltip("The new leader has recorded these figures.\n"
-                        + "The time is the sum of the phases. If one is unknown, it counts from the first suspicion.\n"
+                new Tooltip("The time runs from the first suspicion until the new leader served.\n"
                         + "The messages are tokens and announcements, one for each hop.\n"
-                        + "\"At least\" means that some may not have been counted."));
+                        + "\"At least\" means that there may have been more."));
     }
 
     Region root() {
@@ -76,8 +75,7 @@ final class ResultCard {
             figures.getChildren()
                     .setAll(result.figures().stream().map(ResultCard::figure).toList());
             time.setText(TimeOfDay.toTheSecond(result.atMs()));
-            phases.getChildren()
-                    .setAll(result.phases().stream().map(this::phase).toList());
+            phases.show(result.phases());
             Visibility.show(!result.phases().isEmpty(), phases);
             root.applyCss();
         }
@@ -93,20 +91,6 @@ final class ResultCard {
         if (figures.getParent() != line) {
             line.getChildren().add(figures);
         }
-    }
-
-    /** Each phase gets room for its words, and the longest one takes the rest of the bar. */
-    private HBox phase(ResultModel.Phase phase) {
-        Label name = Labels.of(phase.name(), "small");
-        name.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(name, Priority.ALWAYS);
-        HBox box = new HBox(name, Labels.untruncated(phase.time(), "small", "strong"));
-        box.getStyleClass().addAll("result-phase", phase.tone());
-        boolean isLongest = shown.phases().stream().allMatch(other -> other.ms() <= phase.ms());
-        HBox.setHgrow(box, isLongest ? Priority.ALWAYS : Priority.NEVER);
-        Tooltip.install(box, new Tooltip(phase.tooltip()));
-        name.setAccessibleHelp(phase.tooltip());
-        return box;
     }
 
     private static HBox figure(ResultModel.Figure figure) {

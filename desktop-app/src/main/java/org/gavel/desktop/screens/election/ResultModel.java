@@ -10,6 +10,7 @@ import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.explain.FailoverTime;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Succession;
 
@@ -24,11 +25,7 @@ import org.gavel.protocol.wire.Succession;
  */
 record ResultModel(String headline, String detail, List<Figure> figures, List<Phase> phases, long atMs) {
     /** One part of the bar, with the style class that colours it. Its time may be {@link Succession#UNKNOWN}. */
-    record Phase(String name, long ms, String tone, String tooltip) {
-        String time() {
-            return ms == Succession.UNKNOWN ? "unknown" : ElectionAccount.duration(ms);
-        }
-    }
+    record Phase(String name, long ms, String time, String tone, String tooltip) {}
 
     /** A number with its label, and the style class that colours it, or an empty string. */
     record Figure(String value, String label, String tone) {}
@@ -60,6 +57,7 @@ record ResultModel(String headline, String detail, List<Figure> figures, List<Ph
                 };
         String detail = Stream.of(
                         why(candidates, leader, script.office()),
+                        account.map(known -> known.time().lastHeard(former)).orElse(""),
                         view.higherIds(script).sentence(view::nameOf))
                 .filter(line -> !line.isEmpty())
                 .collect(Collectors.joining("\n"));
@@ -76,30 +74,34 @@ record ResultModel(String headline, String detail, List<Figure> figures, List<Ph
     }
 
     private static List<Phase> phases(ElectionAccount account, String former, String leader) {
-        Succession.Phases times = account.phases();
-        if (times.equals(Succession.Phases.NONE)) {
+        FailoverTime time = account.time();
+        if (time.recoveryMs() == Succession.UNKNOWN) {
             return List.of();
         }
         List<Phase> phases = new ArrayList<>();
-        if (account.cause().isFailure()) {
+        if (account.hasSuspicionPhase()) {
             phases.add(new Phase(
-                    "Silence",
-                    times.silenceMs(),
-                    "silence",
-                    "From the last message that " + leader + " had from " + former + " until the election began."));
+                    "Suspicion",
+                    time.suspicionMs(),
+                    time.suspicion(),
+                    "suspicion",
+                    "From the first doubt about " + former + " until " + leader
+                            + " sent or received its first token."));
         }
         if (!account.candidates().isEmpty()) {
             phases.add(new Phase(
                     "Election",
-                    times.electionMs(),
+                    time.electionMs(),
+                    time.election(),
                     "tokens",
-                    "From the start of LCR until the token of " + leader + " returned."));
+                    "From then until the token of " + leader + " returned."));
         }
         phases.add(new Phase(
                 "Promises and log",
-                times.recoveryMs(),
+                time.recoveryMs(),
+                time.recovery(),
                 "recovery",
-                "Until " + leader + " had a quorum of promises and the most up-to-date log."));
+                "Until " + leader + " had a quorum of promises and the most up-to-date log, and served."));
         return phases;
     }
 
@@ -153,10 +155,7 @@ record ResultModel(String headline, String detail, List<Figure> figures, List<Ph
                         account.cause() == Cause.FIRST || account.cause() == Cause.ITSELF ? "to elect" : "to take over",
                         "")));
         if (account.messages() > 0) {
-            figures.add(new Figure(
-                    (account.isWhole() ? "" : "at least ") + account.messages(),
-                    account.messages() == 1 ? "message" : "messages",
-                    ""));
+            figures.add(new Figure(account.lcr().figure(), account.messages() == 1 ? "message" : "messages", ""));
         }
         if (account.isOfRing() || account.cause() == Cause.FIRST) {
             return figures;
@@ -175,6 +174,6 @@ record ResultModel(String headline, String detail, List<Figure> figures, List<Ph
     static Optional<String> duration(Election election) {
         return election.account().cause() == Cause.UNKNOWN
                 ? Optional.empty()
-                : Optional.of(ElectionAccount.duration(election.account().durationMs()));
+                : Optional.of(election.account().time().total());
     }
 }

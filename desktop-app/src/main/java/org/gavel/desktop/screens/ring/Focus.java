@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.ring;
 
+import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.NodeView;
@@ -17,7 +18,15 @@ public record Focus(ClusterView view, String auctionId) {
     public static Focus of(ClusterView view, String chosen) {
         ElectionScene scene = view.elections().scene();
         String served = view.group(chosen).isPresent() ? chosen : "";
-        return new Focus(view, scene.isShown() ? scene.auctionId() : served);
+        // The view of a step has the roles of its election already.
+        return scene.isShown() ? new Focus(view, scene.auctionId()) : new Focus(view.in(served), served);
+    }
+
+    /** Returns the role that the node has in another group. The steps of an election show only their own. */
+    Optional<Role> otherRole(NodeView node) {
+        return node.otherRole()
+                .filter(any ->
+                        node.health().isLiving() && !view.elections().scene().isShown());
     }
 
     /** Returns whether the node works for another auction, and is therefore drawn as an outline. */

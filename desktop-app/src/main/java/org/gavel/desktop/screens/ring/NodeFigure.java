@@ -123,7 +123,10 @@ public final class NodeFigure extends Group {
     boolean show(NodeView node, Focus focus, NodeNote note, boolean restartable, int missed) {
         ClusterView view = focus.view();
         Kind now = Kind.of(node, view);
-        if (now != kind || shown.status() != node.status() || shown.health() != node.health()) {
+        if (now != kind
+                || shown.status() != node.status()
+                || shown.health() != node.health()
+                || shown.role() != node.role()) {
             setAccessibleText(NodeWords.spoken(node, now, view));
         }
         shown = node;
@@ -134,6 +137,7 @@ public final class NodeFigure extends Group {
             getStyleClass().setAll("node-figure", kind.styleClass());
             shape.setKind(kind);
         }
+        shape.setOtherRole(focus.otherRole(node).map(Kind::of).orElse(null));
         shape.setSuspected(kind != Kind.SUSPECTED
                 && node.uid().equals(view.elections().scene().suspect()));
         pseudoClassStateChanged(ELSEWHERE, focus.isElsewhere(node));

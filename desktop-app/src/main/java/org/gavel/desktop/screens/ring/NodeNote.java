@@ -71,7 +71,7 @@ record NodeNote(String state, String detail) {
         Optional<GroupReport> report =
                 switch (kind) {
                     case MANAGER -> StatusReports.ofRing(node.status());
-                    case AUCTIONEER -> StatusReports.ofAuction(node.status());
+                    case AUCTIONEER -> StatusReports.ofAuction(node.statusIn(node.auctionId()));
                     default -> Optional.empty();
                 };
         return report.filter(GroupReport::isPaused).isPresent();
@@ -106,6 +106,9 @@ record NodeNote(String state, String detail) {
 
     private static String detail(NodeView node, Kind kind, ClusterView view) {
         boolean electing = view.elections().scene().isShown();
+        if (!electing && kind == Kind.of(node.role()) && node.otherRole().isPresent()) {
+            return "also " + node.otherRole().get().word();
+        }
         return switch (kind) {
             case CRASHED ->
                 electing && node.role().leads()

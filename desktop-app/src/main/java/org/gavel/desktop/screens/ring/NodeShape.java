@@ -47,6 +47,8 @@ final class NodeShape extends Group {
     private final Scale scale = new Scale();
     private final Group heart = new Group(PulseLayer.heart(24, "own-heart"));
     private Group badge;
+    private Group otherRole;
+    private Kind otherKind;
     private Kind kind = Kind.IDLE;
     private double radius = RADIUS;
 
@@ -68,19 +70,38 @@ final class NodeShape extends Group {
 
     void setKind(Kind newKind) {
         kind = newKind;
-        sign.setContent(
-                switch (kind) {
-                    case MANAGER -> Glyphs.CROWN_OUTLINE;
-                    case AUCTIONEER -> Glyphs.GAVEL_OUTLINE;
-                    case FOLLOWER -> Glyphs.COPIES;
-                    case CANDIDATE -> Glyphs.FLAG;
-                    case CRASHED -> Glyphs.CROSS;
-                    case SUSPECTED, UNKNOWN -> Glyphs.QUESTION;
-                    case STARTING -> Glyphs.HOURGLASS;
-                    case OFF -> Glyphs.POWER;
-                    case IDLE -> "";
-                });
+        sign.setContent(signOf(kind));
         arrange();
+    }
+
+    private static String signOf(Kind kind) {
+        return switch (kind) {
+            case MANAGER -> Glyphs.CROWN_OUTLINE;
+            case AUCTIONEER -> Glyphs.GAVEL_OUTLINE;
+            case FOLLOWER -> Glyphs.COPIES;
+            case CANDIDATE -> Glyphs.FLAG;
+            case CRASHED -> Glyphs.CROSS;
+            case SUSPECTED, UNKNOWN -> Glyphs.QUESTION;
+            case STARTING -> Glyphs.HOURGLASS;
+            case OFF -> Glyphs.POWER;
+            case IDLE -> "";
+        };
+    }
+
+    /** Adds the sign of a role in another group to the shape's edge, or removes it if the kind is null. */
+    void setOtherRole(Kind other) {
+        if (other != otherKind) {
+            otherKind = other;
+            getChildren().remove(otherRole);
+            if (other != null) {
+                Circle disc = new Circle(17);
+                disc.getStyleClass().add("other-role");
+                otherRole = new Group(disc, Glyphs.shape(signOf(other), "other-role-sign"));
+                otherRole.setTranslateX(-HEART_OFFSET);
+                otherRole.setTranslateY(-HEART_OFFSET);
+                getChildren().add(otherRole);
+            }
+        }
     }
 
     void setRadius(double pixels) {

@@ -67,7 +67,7 @@ final class BidEpisodes {
             entries.stream()
                     .filter(TimelineEntry::isClient)
                     .forEach(entry -> notes.put(entry.number(), entry.event().isSending() ? title : answer));
-            return new Episode(title, detail, notes, entries, List.of(), null);
+            return new Episode(title, detail, notes, entries, List.of(), null, null);
         }
 
         void add(TimelineEntry entry) {

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.gavel.desktop.model.Election;
+import org.gavel.protocol.explain.ElectionMessage;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.RecordingLines;
@@ -39,6 +41,7 @@ final class DiagramLayout {
 
     private static final double BOLD_LETTER_WIDTH = 7.2;
     private static final double REPLAY_BUTTON_WIDTH = 170;
+    private static final double NEXT_BUTTON_WIDTH = 150;
 
     private final Wording wording;
     private final TimeAxis axis = new TimeAxis();
@@ -66,6 +69,7 @@ final class DiagramLayout {
      * @param entries all entries, oldest first
      * @param nodes the nodes that get a lane even without an event, in ring order
      * @param routine whether routine events are drawn
+     * @param wanted the election to draw if others happened at the same time, or null
      */
     static SpaceTimeDiagram of(
             List<TimelineEntry> entries,
@@ -73,6 +77,7 @@ final class DiagramLayout {
             List<Uid> nodes,
             Topic topic,
             boolean routine,
+            Election wanted,
             Wording wording) {
         List<TimelineEntry> candidates = new ArrayList<>();
         for (int i = entries.size() - 1; i >= 0 && candidates.size() < MARKS_MAX; i--) {
@@ -82,11 +87,25 @@ final class DiagramLayout {
             }
         }
         Collections.reverse(candidates);
+
         List<Episode> episodes = new ArrayList<>(BidEpisodes.find(candidates, wording));
         if (topic != Topic.BIDS) {
-            episodes.addAll(ElectionEpisodes.find(candidates, elections, wording));
+            ListedMessages.applyTo(candidates, elections);
+            List<Episode> all = ElectionEpisodes.find(candidates, elections, wording);
+            List<Episode> chosen = ElectionEpisodes.oneAtATime(all, wanted);
+            episodes.addAll(chosen);
+            Set<Long> hidden = numbers(all);
+            hidden.removeAll(numbers(chosen));
+            candidates.removeIf(entry -> hidden.contains(entry.number()) && !Outages.isEnd(entry));
         }
         return new DiagramLayout(wording).lay(entries, candidates, episodes, nodes, routine);
+    }
+
+    private static Set<Long> numbers(List<Episode> episodes) {
+        return episodes.stream()
+                .flatMap(episode -> episode.entries().stream())
+                .map(TimelineEntry::number)
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     private SpaceTimeDiagram lay(
@@ -120,9 +139,7 @@ final class DiagramLayout {
         }
         for (SpaceTimeDiagram.Mark mark : marks.values()) {
             TraceEvent event = mark.entry().event();
-            // The winner does not trace the return of its announcement, which must not look like a lost message.
-            boolean expectsReceipt = event.isSending() && Way.of(event) != Way.ANNOUNCEMENT;
-            if (expectsReceipt && !received.contains(mark.entry().number()) && laneOf.containsKey(event.peer())) {
+            if (event.isSending() && !received.contains(mark.entry().number()) && laneOf.containsKey(event.peer())) {
                 arrows.add(arrow(mark, null, laneOf.get(event.peer())));
             }
         }
@@ -171,6 +188,9 @@ final class DiagramLayout {
                 clients.add(entry.client());
             } else {
                 nodes.add(event.node());
+                if (ElectionMessage.isEnd(event)) {
+                    nodes.add(event.peer());
+                }
                 boolean ofAuction = event.group() != Links.NODE_GROUP && event.group() != Links.RING_GROUP;
                 if (ofAuction || Outages.isEnd(entry)) {
                     busy.add(event.node());
@@ -234,7 +254,8 @@ final class DiagramLayout {
 
     private static double titleWidth(Episode episode) {
         return (episode.title().length() + episode.detail().length()) * LETTER_WIDTH
-                + (episode.election() == null ? 2 * PADDING : REPLAY_BUTTON_WIDTH);
+                + (episode.election() == null ? 2 * PADDING : REPLAY_BUTTON_WIDTH)
+                + (episode.alongside() == null ? 0 : NEXT_BUTTON_WIDTH);
     }
 
     private static double phaseWidth(String name) {
@@ -276,7 +297,7 @@ final class DiagramLayout {
                 from,
                 to,
                 toLane,
-                event.subject().isNobody() ? "call" : event.subject().shortForm(),
+                event.subject().isNobody() ? "empty" : event.subject().shortForm(),
                 isWinning);
     }
 

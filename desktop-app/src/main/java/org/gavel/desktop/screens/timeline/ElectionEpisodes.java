@@ -1,19 +1,21 @@
 package org.gavel.desktop.screens.timeline;
 
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.gavel.desktop.model.Election;
 import org.gavel.protocol.explain.ElectionAccount;
+import org.gavel.protocol.explain.ElectionMessage;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
 
 /** Groups the events of each finished election, and divides them into phases. */
 final class ElectionEpisodes {
-    /** The announcement and the last promises may arrive this long after the new leader began to serve. */
+    /** The last promises may arrive this long after the new leader began to serve. */
     private static final long AFTER_MS = 400;
     /** The app may notice a crash this long before the first node does. */
     private static final long BEFORE_MS = 2_500;
@@ -22,30 +24,64 @@ final class ElectionEpisodes {
 
     private ElectionEpisodes() {}
 
-    /** Returns an episode for each election of which there are entries. No entry belongs to two episodes. */
+    /** Returns an episode for each election of which there are entries. Two episodes may share the entry of a crash. */
     static List<Episode> find(List<TimelineEntry> entries, List<Election> elections, Wording wording) {
         List<Episode> episodes = new ArrayList<>();
-        Set<Long> taken = new HashSet<>();
+
         for (Election election : elections) {
             ElectionAccount account = election.account();
+            Set<ElectionMessage.Key> listed = account.lcr().all().stream()
+                    .filter(message -> !message.isMissing())
+                    .map(message -> ElectionMessage.Key.of(message.firstEvent()))
+                    .collect(Collectors.toSet());
+            long lastMs = election.events().stream().mapToLong(TraceEvent::atMs).reduce(account.atMs(), Math::max);
             List<TimelineEntry> own = new ArrayList<>();
             for (TimelineEntry entry : entries) {
-                if (entry.atMs() > account.atMs() + AFTER_MS) {
+                if (entry.atMs() > lastMs + AFTER_MS) {
                     break;
                 }
                 if (entry.atMs() >= account.sinceMs() - BEFORE_MS
-                        && belongs(entry, account)
-                        && taken.add(entry.number())) {
+                        && (ElectionMessage.isEnd(entry.event())
+                                ? listed.contains(ElectionMessage.Key.of(entry.event()))
+                                : entry.atMs() <= account.atMs() + AFTER_MS && belongs(entry, account))) {
                     own.add(entry);
                 }
             }
             if (!own.isEmpty()) {
                 String title = account.isOfRing() ? "Manager election" : "Election";
-                episodes.add(
-                        new Episode(title, detail(account, wording), Map.of(), own, phases(own, account), election));
+                episodes.add(new Episode(
+                        title, detail(account, wording), Map.of(), own, phases(own, account), election, null));
             }
         }
         return episodes;
+    }
+
+    /**
+     * Chooses one of the elections that overlap in time, and names the next of the others beside it.
+     *
+     * @param wanted the election that the user has chosen, or null for the earliest
+     */
+    static List<Episode> oneAtATime(List<Episode> all, Election wanted) {
+        List<Episode> chosen = new ArrayList<>();
+        all.stream()
+                .sorted(Comparator.comparing(episode -> episode.election() != wanted))
+                .forEach(episode -> {
+                    if (chosen.stream().noneMatch(episode::overlaps)) {
+                        chosen.add(episode);
+                    }
+                });
+        return chosen.stream()
+                .map(episode -> {
+                    List<Election> together = all.stream()
+                            .filter(episode::overlaps)
+                            .map(Episode::election)
+                            .toList();
+                    int place = together.indexOf(episode.election());
+                    return together.size() == 1
+                            ? episode
+                            : episode.among(place + 1, together.size(), together.get((place + 1) % together.size()));
+                })
+                .toList();
     }
 
     private static boolean belongs(TimelineEntry entry, ElectionAccount account) {
@@ -122,22 +158,18 @@ final class ElectionEpisodes {
     }
 
     private static String detail(ElectionAccount account, Wording wording) {
-        String took = ElectionAccount.duration(account.durationMs());
+        String took = account.time().total();
         String detail = wording.name(account.leader())
                 + switch (account.cause()) {
                     case FIRST -> account.isOfRing() ? " is the first manager" : " is the first auctioneer";
                     case ITSELF -> " was re-elected in " + took;
                     case UNKNOWN -> " took over";
-                    case YIELDED -> " took over in " + took;
-                    // The diagram may show a later crash, because a heartbeat before it was the last message.
-                    case ENDED, SILENT ->
-                        account.phases().silenceMs() > 0
-                                ? " took over " + took + " after it last heard " + wording.name(account.former())
-                                : " took over in " + took;
+                    case YIELDED, ENDED, SILENT -> " took over in " + took;
                 };
         if (account.messages() > 0) {
-            detail += " · " + (account.isWhole() ? "" : "at least ") + account.messages()
-                    + (account.messages() == 1 ? " LCR message" : " LCR messages") + ", then promises";
+            int missing = account.lcr().missingCount();
+            detail += " · " + account.lcr().figure() + (account.messages() == 1 ? " LCR message" : " LCR messages")
+                    + (missing > 0 ? " (" + missing + " missing)" : "") + ", then promises";
         }
         boolean noLoss = !account.isOfRing()
                 && account.cause() != ElectionAccount.Cause.FIRST

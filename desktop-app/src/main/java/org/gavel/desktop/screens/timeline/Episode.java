@@ -17,6 +17,7 @@ import org.gavel.protocol.explain.ElectionAccount;
  * @param entries the entries that belong to it, oldest first; never empty
  * @param phases the phases of an election, in order; empty for a bid
  * @param election the election, or null for a bid
+ * @param alongside the next election of the same time, which is not drawn; null if there is none
  */
 record Episode(
         String title,
@@ -24,7 +25,9 @@ record Episode(
         Map<Long, String> notes,
         List<TimelineEntry> entries,
         List<Phase> phases,
-        Election election) {
+        Election election,
+        Election alongside) {
+
     /** A phase of an election, and the entry with which it begins. */
     record Phase(String name, TimelineEntry first) {}
 
@@ -43,7 +46,17 @@ record Episode(
         List<TimelineEntry> all = new ArrayList<>(entries);
         all.addAll(other.entries);
         all.sort(order);
-        return new Episode(title, detail, allNotes, all, phases, election);
+        return new Episode(title, detail, allNotes, all, phases, election, alongside);
+    }
+
+    /** Returns this election as one of several that happened at once. */
+    Episode among(int place, int count, Election next) {
+        return new Episode(
+                title + " (" + place + " of " + count + " at once)", detail, notes, entries, phases, election, next);
+    }
+
+    boolean overlaps(Episode other) {
+        return first().atMs() <= other.last().atMs() && other.first().atMs() <= last().atMs();
     }
 
     /** Formats a bid's duration. Clocks count whole milliseconds. */

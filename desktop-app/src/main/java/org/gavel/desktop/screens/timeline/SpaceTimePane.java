@@ -25,7 +25,7 @@ import org.gavel.desktop.ui.Labels;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** Shows a diagram on a canvas, with lane headers, scroll bars, and a replay button on each election. */
+/** Shows a diagram on a canvas, with lane headers, scroll bars, and buttons on each election. */
 final class SpaceTimePane extends Pane {
     static final double HEADERS_WIDTH = 172;
 
@@ -44,11 +44,12 @@ final class SpaceTimePane extends Pane {
     private final ScrollBar across = new ScrollBar();
     private final ScrollBar down = new ScrollBar();
     private final Label empty = Labels.wrapping("The messages of the next bid or election will appear here.", "subtle");
-    private final List<Button> replayButtons = new ArrayList<>();
+    private final List<Button> buttons = new ArrayList<>();
     private final double sharpness;
     private final Consumer<Election> onReplay;
     private Canvas canvas = new Canvas();
     private Runnable onMoved = () -> {};
+    private Consumer<Election> onChosen = election -> {};
     private SpaceTimeDiagram diagram = SpaceTimeDiagram.EMPTY;
     private CanvasScale plot;
     private TimelineEntry selected;
@@ -144,6 +145,11 @@ final class SpaceTimePane extends Pane {
         onMoved = listener;
     }
 
+    /** Sets what happens when the user asks for another election of the same time. */
+    void onChosen(Consumer<Election> listener) {
+        onChosen = listener;
+    }
+
     void scrollLanes(double distance) {
         down.setValue(Math.max(0, Math.min(down.getMax(), down.getValue() + distance)));
     }
@@ -169,7 +175,7 @@ final class SpaceTimePane extends Pane {
         empty.setVisible(diagram.marks().isEmpty() && onReplay != null);
         empty.resizeRelocate(
                 left, CanvasScale.BOX_TOP * unit, width * unit, (CanvasScale.LANES_TOP - CanvasScale.BOX_TOP) * unit);
-        paint(left, unit, placeReplayButtons(left, unit));
+        paint(left, unit, placeButtons(left));
     }
 
     private void adjust(ScrollBar bar, double max, double inView, double value) {
@@ -204,8 +210,8 @@ final class SpaceTimePane extends Pane {
         graphics.restore();
     }
 
-    /** Puts a button at the right end of each election's heading, and returns the places that the buttons cover. */
-    private List<Rectangle2D> placeReplayButtons(double left, double unit) {
+    /** Puts buttons at the right end of each election's heading, and returns the places that the buttons cover. */
+    private List<Rectangle2D> placeButtons(double left) {
         List<Rectangle2D> covered = new ArrayList<>();
         for (SpaceTimeDiagram.Box box : diagram.boxes()) {
             double endX = Math.min(plot.width(), plot.x(box.toX()));
@@ -213,37 +219,61 @@ final class SpaceTimePane extends Pane {
             if (onReplay == null || box.episode().election() == null || room < BUTTON_FROM) {
                 continue;
             }
-            Button button = replayButton(covered.size());
-            button.setText(room < BUTTON_TEXT_FROM ? "" : "Replay on the ring");
-            button.setAccessibleText(
-                    "Replay on the ring: " + box.episode().election().sentence());
-            button.setOnAction(event -> onReplay.accept(box.episode().election()));
-            button.autosize();
-            double width = button.getWidth() / unit;
-            Rectangle2D place = new Rectangle2D(endX - width - 5, CanvasScale.BOX_TOP, width, CanvasScale.TITLE_HEIGHT);
-            if (covered.stream().noneMatch(place::intersects)) {
-                double top = (CanvasScale.BOX_TOP + CanvasScale.TITLE_HEIGHT / 2) * unit - button.getHeight() / 2;
-                button.relocate(Math.round(left + place.getMinX() * unit), Math.round(top));
-                covered.add(place);
+            Episode episode = box.episode();
+            boolean hasWords = room >= BUTTON_TEXT_FROM;
+            if (episode.alongside() != null) {
+                Button next = button(
+                        covered.size(),
+                        Feather.LAYERS,
+                        hasWords ? "Show the next" : "",
+                        "Show the next election of the same time: "
+                                + episode.alongside().sentence());
+                next.setOnAction(event -> onChosen.accept(episode.alongside()));
+                endX = place(next, endX, left, covered);
             }
+            Button replay = button(
+                    covered.size(),
+                    Feather.ROTATE_CCW,
+                    hasWords ? "Replay on the ring" : "",
+                    "Replay on the ring: " + episode.election().sentence());
+            replay.setOnAction(event -> onReplay.accept(episode.election()));
+            place(replay, endX, left, covered);
         }
-        for (int i = 0; i < replayButtons.size(); i++) {
-            replayButtons.get(i).setVisible(i < covered.size());
+        for (int i = 0; i < buttons.size(); i++) {
+            buttons.get(i).setVisible(i < covered.size());
         }
         return covered;
     }
 
-    private Button replayButton(int index) {
-        if (index == replayButtons.size()) {
-            Button button = new Button("", new FontIcon(Feather.ROTATE_CCW));
-            button.getStyleClass().add("replay-election");
-            button.setTooltip(new Tooltip("Replay this election on the ring"));
-            button.setManaged(false);
-            replayButtons.add(button);
-            getChildren().add(button);
-            button.applyCss();
+    /** Places a button so that it ends here, unless another one is in the way, and returns where it begins. */
+    private double place(Button button, double endX, double left, List<Rectangle2D> covered) {
+        button.autosize();
+        double width = button.getWidth() / unit();
+        Rectangle2D place = new Rectangle2D(endX - width - 5, CanvasScale.BOX_TOP, width, CanvasScale.TITLE_HEIGHT);
+        if (covered.stream().noneMatch(place::intersects)) {
+            double top = (CanvasScale.BOX_TOP + CanvasScale.TITLE_HEIGHT / 2) * unit() - button.getHeight() / 2;
+            button.relocate(Math.round(left + place.getMinX() * unit()), Math.round(top));
+            covered.add(place);
         }
-        return replayButtons.get(index);
+        return place.getMinX();
+    }
+
+    private Button button(int index, Feather icon, String text, String sentence) {
+        if (index == buttons.size()) {
+            Button added = new Button("", new FontIcon(icon));
+            added.getStyleClass().add("replay-election");
+            added.setTooltip(new Tooltip());
+            added.setManaged(false);
+            buttons.add(added);
+            getChildren().add(added);
+            added.applyCss();
+        }
+        Button button = buttons.get(index);
+        ((FontIcon) button.getGraphic()).setIconCode(icon);
+        button.setText(text);
+        button.setAccessibleText(sentence);
+        button.getTooltip().setText(sentence.substring(0, sentence.indexOf(':')));
+        return button;
     }
 
     /** Returns the mark nearest to a point of this pane, if one is within reach. */

@@ -43,12 +43,18 @@ record TimelineEntry(long number, long atMs, TraceEvent event, String client, El
         return new TimelineEntry(numberOf(event), event, "");
     }
 
+    /** Creates an entry for an end of a message that only an election's list has. */
+    static TimelineEntry listed(TraceEvent event) {
+        return new TimelineEntry(numberOf(event), event, "");
+    }
+
     /** Derived entries are created again and again, so their negative number follows from their content. */
     private static long numberOf(TraceEvent event) {
         return Long.MIN_VALUE
                 | event.atMs() << Short.SIZE
                         ^ event.node().value()
                         ^ event.group()
+                        ^ event.message() << Integer.SIZE
                         ^ event.kind().hashCode();
     }
 

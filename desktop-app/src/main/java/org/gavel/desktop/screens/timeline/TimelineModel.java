@@ -36,6 +36,7 @@ final class TimelineModel {
     private List<Uid> nodes = List.of();
     private Topic topic = Topic.ALL;
     private boolean routine;
+    private Election wanted;
     private List<String> words = List.of();
     private boolean hasNews;
 
@@ -124,7 +125,13 @@ final class TimelineModel {
     }
 
     private void lay() {
-        diagram = DiagramLayout.of(entries, elections, nodes, topic, routine, wording);
+        diagram = DiagramLayout.of(entries, elections, nodes, topic, routine, wanted, wording);
+    }
+
+    /** Draws this election in place of others that happened at the same time. */
+    void prefer(Election election) {
+        wanted = election;
+        lay();
     }
 
     void topic(Topic chosen) {
@@ -164,7 +171,7 @@ final class TimelineModel {
                 .toList();
         Set<Object> lanes = own.stream().map(TimelineEntry::lane).collect(Collectors.toSet());
         List<Uid> parties = nodes.stream().filter(lanes::contains).toList();
-        return DiagramLayout.of(own, List.of(election), parties, Topic.ELECTIONS, false, wording);
+        return DiagramLayout.of(own, List.of(election), parties, Topic.ELECTIONS, false, election, wording);
     }
 
     /** Returns the lines of the log, oldest first. Unless it is filtered, it has a line for each mark. */

@@ -125,6 +125,7 @@ public final class TimelineScreen implements Screen {
         }
         Consumer<Election> replay = election -> desk.past().show(election);
         diagram = new SpaceTimePane(1, replay);
+        diagram.onChosen(election -> select(TimelineEntry.of(election)));
         diagram.onMoved(() -> follow.setSelected(diagram.viewport().isFollowing()));
         DiagramGestures.install(diagram, this::select, replay);
         VBox.setVgrow(diagram, Priority.ALWAYS);
@@ -235,6 +236,10 @@ public final class TimelineScreen implements Screen {
     }
 
     private void highlight(TimelineEntry entry) {
+        if (entry != null && entry.election() != null) {
+            model.prefer(entry.election());
+            showDiagram();
+        }
         diagram.select(entry, entry == null || entry.election() != null ? Set.of() : model.past(entry));
         if (entry != null) {
             diagram.reveal(entry);

@@ -6,6 +6,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javafx.geometry.Rectangle2D;
 import javafx.scene.Node;
 import javafx.scene.SnapshotParameters;
@@ -20,11 +21,12 @@ import org.gavel.desktop.screens.timeline.PrintedDiagram;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.NotesPart;
-import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.protocol.text.PlainText;
 
 /**
- * A handout with an election's summary, the ring and the election's messages. It is as wide as an A4 sheet, and is
- * broken into sheets between its parts.
+ * A page for a student's notes: the {@link Handout} on the last election, its diagram from the Timeline, or the ring.
+ * It is as wide as an A4 sheet, and is broken into sheets between its parts.
  */
 public final class NotesPage extends VBox {
     /** The width of an A4 sheet at 96 dots per inch. */
@@ -58,16 +60,17 @@ public final class NotesPage extends VBox {
             return view.elections().latest().filter(any -> part != NotesPart.RING);
         }
 
-        /** Returns the running auction that the ring shows, or an empty string for the manager's group. */
-        String auctionId() {
-            return election()
-                    .map(election -> view.accounts().auctions().stream()
+        /** Returns the name of the group that held the election. */
+        String group(Election election) {
+            return election.account().isOfRing()
+                    ? "the manager"
+                    : Stream.ofNullable(view.market().status())
+                            .flatMap(status -> status.auctions().stream())
                             .filter(auction ->
                                     auction.group() == election.account().group())
-                            .map(GroupAccount::auctionId)
+                            .map(auction -> PlainText.line(auction.title()))
                             .findFirst()
-                            .orElse(""))
-                    .orElse(chosen);
+                            .orElse("an auction");
         }
     }
 
@@ -75,7 +78,7 @@ public final class NotesPage extends VBox {
     private final Content content;
     private final Optional<PrintedDiagram> diagram;
 
-    /** Builds the page, with the diagram of the content's election if it has one. */
+    /** Builds the page. Only that of the ring needs no election, and only that of the diagram needs the diagram. */
     public NotesPage(Content content, Optional<PrintedDiagram> diagram, AppClock clock) {
         ring = new RingPane(uid -> {}, clock);
         this.content = content;
@@ -83,29 +86,32 @@ public final class NotesPage extends VBox {
         getStyleClass().addAll("gavel", "notes-page");
         setPrefWidth(WIDTH);
         long atMs = content.election().map(Election::atMs).orElse(content.view().nowMs());
-        add("Cluster " + content.cluster() + " · " + WHEN.format(Instant.ofEpochMilli(atMs)), "subtle");
-        if (content.part() != NotesPart.RING) {
-            add(content.election().map(Election::sentence).orElse("No election was recorded."), "title");
-        }
-        if (content.part() != NotesPart.DIAGRAM) {
+        String about = content.election()
+                .map(election -> content.group(election) + " · epoch "
+                        + election.account().epoch() + " · ")
+                .orElse("");
+        add("Cluster " + content.cluster() + " · " + about + WHEN.format(Instant.ofEpochMilli(atMs)), "subtle");
+        if (content.part() == NotesPart.RING) {
             addRing();
+        } else if (content.part() == NotesPart.DIAGRAM) {
+            add(content.election().orElseThrow().sentence(), "title");
+            addDiagram(diagram.orElseThrow());
+        } else {
+            getStyleClass().add("handout");
+            getStylesheets().add(HandoutParts.STYLE_SHEET);
+            getChildren().addAll(HandoutParts.of(new Handout(content.election().orElseThrow()), WIDTH - 2 * MARGIN));
         }
-        diagram.ifPresent(this::addDiagram);
     }
 
     private void add(String text, String style) {
-        getChildren().add(Labels.wrapping(text, style));
+        getChildren().add(Labels.wrapping(ReadingOrder.leftToRight(text), style));
     }
 
     private void addRing() {
         ClusterView view = content.view();
         ring.dress(FONT_PX, true);
         ring.setMinHeight(view.nodes().size() <= FEW_NODES ? RING_HEIGHT : LARGE_RING_HEIGHT);
-        ring.show(view, content.auctionId(), content.board());
-        if (content.election().isPresent() && view.group(content.auctionId()).isEmpty()) {
-            // The middle of the ring would describe an auction that has nothing to do with the election.
-            ring.getStyleClass().add("without-auction");
-        }
+        ring.show(view, content.chosen(), content.board());
         getChildren().add(ring);
         add(
                 "The ring at " + WHEN.format(Instant.ofEpochMilli(view.nowMs()))
@@ -115,10 +121,6 @@ public final class NotesPage extends VBox {
     }
 
     private void addDiagram(PrintedDiagram printed) {
-        if (printed.isEmpty()) {
-            add("The app has no messages of this election to draw.", "subtle");
-            return;
-        }
         getChildren().addAll(printed.rows(WIDTH - 2 * MARGIN, HEIGHT_ON_SHEET, SCALE));
         add(
                 "Time runs from left to right. Each line is a node, and each arrow is a message."
@@ -136,7 +138,7 @@ public final class NotesPage extends VBox {
         resize(WIDTH, prefHeight(WIDTH));
         layout();
         // After the first layout the figures know their sizes, so the ring is placed again.
-        ring.show(content.view(), content.auctionId(), content.board());
+        ring.show(content.view(), content.chosen(), content.board());
         applyCss();
         layout();
         ring.requestLayout();

@@ -12,33 +12,33 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.election.StoryTruth.Traced;
+import org.gavel.desktop.shell.snapshot.Handout;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
+import org.gavel.protocol.explain.ElectionMessages;
 import org.gavel.protocol.explain.LogicalOrder;
 import org.gavel.protocol.explain.MessageKey;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
-import org.gavel.protocol.wire.Succession;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Lets leaders fail in quick succession among skewed and jumping clocks. The nodes' own lines, an app, an app that gets
- * half of the events late, and an {@code explain} that comes afterwards must all tell what the simulator saw.
- * {@code -Dgavel.seed=FIRST -Dgavel.seeds=COUNT} runs other seeds.
+ * half of the events late, and an {@code explain} that comes afterwards must all tell what the simulator saw, and the
+ * apps must draw as many messages as they state. {@code -Dgavel.seed=FIRST -Dgavel.seeds=COUNT} runs other seeds.
  */
 @Tag("ci")
 class OneStoryTest {
     private static final String LAMP = "lamp-1";
-    private static final int SEEDS = Boolean.getBoolean("gavel.exhaustive") ? 60 : 7;
-    private static final int NODES = 7;
-    private static final int FAULTS = 3;
+    private static final int SEEDS = Boolean.getBoolean("gavel.exhaustive") ? 60 : 8;
+
     private static final int CROWD = 10;
     private static final long TICK_MS = 500;
     private static final long HOUR_MS = 3_600_000;
@@ -47,8 +47,25 @@ class OneStoryTest {
     /** In this seed, a winner has missed the whole epoch of its predecessor. */
     private static final long MISSED_PREDECESSOR = 108_003_096;
 
-    /** Ages lack the time that tokens spend on the network. */
-    private static final long NETWORK_MS = 25;
+    /** The clusters. In the small one, the manager soon serves the auction too. */
+    private enum Shape {
+        USUAL(7, 3),
+        SMALL(4, 3),
+        CLASS(30, 1);
+
+        private static final List<Shape> BY_SEED = List.of(USUAL, USUAL, SMALL, USUAL, CLASS);
+
+        private final int nodes;
+        private final int faults;
+
+        Shape(int nodes, int faults) {
+            this.nodes = nodes;
+            this.faults = faults;
+        }
+    }
+
+    /** Gets every event at once, at its true time. */
+    private final ElectionAccounts witness = new ElectionAccounts();
 
     private final Map<Uid, ElectionAccounts> ownLines = new HashMap<>();
     private final List<StoryReader> apps = new ArrayList<>();
@@ -56,6 +73,7 @@ class OneStoryTest {
     private final Map<Long, List<Long>> epochs = new HashMap<>();
     private World world;
     private StoryTruth truth;
+    private StoryFigures figures;
     private Random random;
 
     /** The step of the next winner at which it fails too, or null. */
@@ -70,15 +88,20 @@ class OneStoryTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void shouldGiveEveryReaderTheSameTrueStory(long seed) {
-        start(seed);
+        Shape shape = Shape.BY_SEED.get((int) (seed % Shape.BY_SEED.size()));
+        int lossPercent = shape == Shape.CLASS ? 20 - (int) (seed / 5 % 5) * 5 : 0;
+        start(seed, shape);
+        world.network().faults(world.network().faults().withLoss(lossPercent));
+        figures = new StoryFigures(truth, lossPercent > 0);
         boolean jumpsFar = seed % 2 == 0;
-        for (int i = 0; i < FAULTS; i++) {
+        for (int i = 0; i < shape.faults; i++) {
             world.in(random.nextLong(12_000), () -> jump(jumpsFar));
             secondFault = random.nextBoolean() ? null : random.nextBoolean() ? TraceKind.PROMISED : TraceKind.SERVING;
-            fail(random.nextBoolean() ? world.manager() : world.active(LAMP));
+            fail(random.nextBoolean() || shape == Shape.CLASS ? world.manager() : world.active(LAMP));
             run(20_000);
         }
         secondFault = null;
+        world.network().faults(world.network().faults().withLoss(0));
         StoryReader late = reader("late", null);
         run(14_000);
         List.of(world.manager().foundation(), world.active(LAMP).inside().auctionNumber())
@@ -86,6 +109,7 @@ class OneStoryTest {
 
         checkLogicalTimes();
         ownLines.values().forEach(own -> own.take(Long.MAX_VALUE).forEach(this::check));
+        witness.take(Long.MAX_VALUE).stream().filter(this::isFailover).forEach(figures::checkFullList);
         apps.forEach(this::check);
         explain(late).forEach(this::check);
         if (!jumpsFar) {
@@ -98,18 +122,18 @@ class OneStoryTest {
 
     // ---------------------------------------------------------------- the run
 
-    private void start(long seed) {
+    private void start(long seed, Shape shape) {
         random = new Random(seed * 0x9E3779B97F4A7C15L);
         world = new World(seed, WorldSettings.DEFAULTS.withLasting(true));
         truth = new StoryTruth(world);
         world.traceMessages();
         world.traces(this::onEvent);
-        for (int i = 0; i < NODES; i++) {
+        for (int i = 0; i < shape.nodes; i++) {
             world.startNode(new Uid(random.nextLong() | 1), "pc-" + i).host().jumpWallClock(skewMs());
         }
         apps.add(reader("app", null));
         apps.add(reader("unlucky", new Random(seed)));
-        for (int i = 0; seed % 7 == 0 && i < CROWD; i++) {
+        for (int i = 0; seed % 7 == 0 && shape == Shape.USUAL && i < CROWD; i++) {
             reader("student-" + i, null);
         }
         run(5_000);
@@ -133,6 +157,7 @@ class OneStoryTest {
     }
 
     private void onEvent(TraceEvent event) {
+        witness.add(event.at(world.nowMs(), 0));
         ownLines.computeIfAbsent(event.node(), node -> ElectionAccounts.ofOneNode())
                 .add(event);
         if (secondFault != null && event.is(secondFault)) {
@@ -164,6 +189,7 @@ class OneStoryTest {
     private void check(StoryReader app) {
         app.elections().all().stream().map(Election::account).forEach(this::check);
         explain(app).forEach(this::check);
+        checkDrawings(app);
         for (ElectionScript script : app.scripts()) {
             TraceEvent report =
                     script.nomination() == null ? null : script.nomination().event();
@@ -174,6 +200,25 @@ class OneStoryTest {
                         .as("the card of epoch %d", report.epoch())
                         .isEqualTo(winner(
                                 report.facts().log(), formerEpoch(report.facts().log(), report.epoch())));
+            }
+        }
+    }
+
+    private void checkDrawings(StoryReader app) {
+
+        for (Election election : app.elections().all()) {
+            ElectionMessages lcr = election.account().lcr();
+            if (isFailover(election.account())) {
+                assertThat(app.timeline().arrowsOf(election))
+                        .as("the arrows of %s", election.sentence())
+                        .isEqualTo(lcr.all().size() - lcr.missingCount());
+                Handout handout = new Handout(election);
+                assertThat(handout.rows()).hasSize(election.account().messages());
+                assertThat(handout.seats())
+                        .filteredOn(seat -> seat.note().isEmpty())
+                        .allMatch(
+                                seat -> seat.uid().compareTo(election.account().leader()) < 0,
+                                "has lost to a higher ID");
             }
         }
     }
@@ -203,55 +248,26 @@ class OneStoryTest {
         assertThat(List.of(told.leader(), told.formerEpoch(), told.former()))
                 .as("%s", told)
                 .containsExactly(winner(told.log(), told.epoch()), formerEpoch, winner(told.log(), formerEpoch));
-        List<Object> story = List.of(told.cause(), told.messages(), told.isWhole(), told.phases(), told.durationMs());
+        List<Object> story = List.of(
+                told.cause(),
+                told.phases(),
+                told.durationMs(),
+                told.time().lastHeardMs(),
+                told.time().suspicionMs(),
+                told.time().electionMs());
         List<Object> earlier = stories.putIfAbsent(List.of(told.log(), told.epoch()), story);
         if (earlier != null) {
             assertThat(story).as("%s", told).isEqualTo(earlier);
-        } else if (formerEpoch > 0 && !told.candidates().isEmpty()) {
-            checkFigures(told);
+        }
+        if (isFailover(told)) {
+            figures.check(told);
         }
     }
 
-    private void checkFigures(ElectionAccount told) {
-        Traced won = truth.step(told.log(), told.epoch(), TraceKind.PROMISED).orElseThrow();
-        Traced nominated = truth.all(told.log(), event -> event.is(TraceKind.NOMINATED))
-                .filter(one -> one.event().node().equals(told.leader()) && one.place() < won.place())
-                .reduce((first, second) -> second)
-                .orElseThrow();
-        assertThat((long) told.messages())
-                .as(() -> told + truth.describe(told))
-                .isBetween(
-                        told.isWhole() ? truth.messages(told.log(), told.formerEpoch(), nominated, false) : 1,
-                        truth.messages(told.log(), told.formerEpoch(), nominated, true));
-
-        Succession.Phases phases = told.phases();
-        assertThat(phases.recoveryMs()).as("%s", told).isEqualTo(won.atMs() - nominated.atMs());
-        if (phases.electionMs() == Succession.UNKNOWN) {
-            assertThat(truth.all(
-                            told.log(),
-                            event -> event.protocol().equals("election") && event.epoch() <= told.formerEpoch()))
-                    .as("only a winner that took part in an earlier election may not know when its own began: %s", told)
-                    .anyMatch(one -> one.event().node().equals(told.leader()));
-            assertThat(told.isWhole()).as("%s", told).isFalse();
-            return;
-        }
-        long beganMs = nominated.atMs() - phases.electionMs();
-        List<Long> startsMs = truth.all(
-                        told.log(),
-                        event -> event.protocol().equals("election")
-                                && event.epoch() > told.formerEpoch()
-                                && event.epoch() <= told.epoch())
-                .map(Traced::atMs)
-                .toList();
-        assertThat(told.isWhole() ? startsMs.subList(0, 1) : startsMs)
-                .as("%s began at %d", told, beganMs)
-                .anyMatch(ms -> beganMs >= ms - 1 && beganMs <= ms + NETWORK_MS);
-        if (phases.silenceMs() > 0) {
-            long heardMs = beganMs - phases.silenceMs();
-            assertThat(truth.hasSent(told.former(), told.leader(), heardMs - NETWORK_MS, heardMs))
-                    .as("%s last heard its predecessor at %d", told, heardMs)
-                    .isTrue();
-        }
+    private boolean isFailover(ElectionAccount told) {
+        return epochs.containsKey(told.log())
+                && told.formerEpoch() > 0
+                && !told.candidates().isEmpty();
     }
 
     private long formerEpoch(long log, long epoch) {

@@ -6,8 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.gavel.desktop.feed.FeedBuffer;
+import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterModel;
+import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.ElectionsView;
+import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.screens.timeline.DrawnElections;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.NodeRef;
@@ -24,13 +28,14 @@ final class StoryReader implements WatchListener {
     private final SimulatedHost host;
     private final FeedBuffer buffer = new FeedBuffer();
     private final ClusterModel model = new ClusterModel();
+    private final DrawnElections timeline = new DrawnElections();
     private final List<TraceEvent> events = new ArrayList<>();
     private final Map<Long, ElectionScript> scripts = new HashMap<>();
 
     /** Loses half of the events and delays the rest, or is null. */
     private final Random mishaps;
 
-    private ElectionsView elections = ElectionsView.NONE;
+    private ClusterView view = ClusterView.EMPTY;
 
     StoryReader(World world, String machine, long skewMs, Random mishaps) {
         this.mishaps = mishaps;
@@ -52,14 +57,20 @@ final class StoryReader implements WatchListener {
     }
 
     void tick() {
-        elections = model.absorb(buffer.take(host.wallClockMs())).elections();
-        elections.scripts().stream()
+        FeedFrame frame = buffer.take(host.wallClockMs());
+        view = model.absorb(frame);
+        timeline.absorb(new Tick(view, frame.events(), frame.remembered(), false));
+        elections().scripts().stream()
                 .filter(ElectionScript::isFinished)
                 .forEach(script -> scripts.put(script.id(), script));
     }
 
     ElectionsView elections() {
-        return elections;
+        return view.elections();
+    }
+
+    DrawnElections timeline() {
+        return timeline;
     }
 
     /** Returns the finished scripts that the app has had at any time. */

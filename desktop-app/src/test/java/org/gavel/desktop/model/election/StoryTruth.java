@@ -1,5 +1,7 @@
 package org.gavel.desktop.model.election;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +28,7 @@ import org.gavel.protocol.wire.Envelope;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
+import org.gavel.protocol.wire.SurveyCodec;
 
 /** What the simulator has seen of the elections: the datagrams, the logs, and each event at its true time. */
 final class StoryTruth {
@@ -33,7 +36,8 @@ final class StoryTruth {
     record Traced(TraceEvent event, long atMs, int place) {}
 
     /** One hop of a token or an announcement, however often it was sent. */
-    private record Hop(long log, ViewId view, long epoch, Uid from, Uid candidate, boolean isToken, long number) {}
+    private record Hop(
+            long log, ViewId view, long epoch, Uid from, Uid to, Uid candidate, boolean isToken, long number) {}
 
     private record Identity(Uid node, long logicalTime, String sentence) {
         static Identity of(TraceEvent event) {
@@ -48,6 +52,7 @@ final class StoryTruth {
     private final Set<Identity> ambiguous = new HashSet<>();
     private final Map<Hop, Long> hops = new HashMap<>();
     private final Map<List<Uid>, TreeSet<Long>> messageTimes = new HashMap<>();
+
     private final Map<Long, Set<Long>> epochs = new HashMap<>();
     private final Map<Long, Long> readUpTo = new HashMap<>();
 
@@ -68,6 +73,9 @@ final class StoryTruth {
     }
 
     private void onSend(Sent sent) {
+        if (SurveyCodec.isSurvey(sent.datagram(), sent.length())) {
+            return;
+        }
         try {
             DatagramHeader header = DatagramCodec.header(sent.datagram(), sent.length());
             Uid from = header.sender().uid();
@@ -80,14 +88,15 @@ final class StoryTruth {
             boolean isToNode = world.nodes().stream()
                     .anyMatch(node -> node.uid().equals(header.receiver().uid()));
             if (isToNode && !header.has(DatagramHeader.FRAGMENT)) {
-                codec.decodeAll(sent.datagram(), sent.length()).forEach(envelope -> note(from, envelope));
+                codec.decodeAll(sent.datagram(), sent.length())
+                        .forEach(envelope -> note(from, header.receiver().uid(), envelope));
             }
         } catch (MalformedException e) {
             throw new AssertionError(e);
         }
     }
 
-    private void note(Uid from, Envelope envelope) {
+    private void note(Uid from, Uid to, Envelope envelope) {
         if (envelope.message() instanceof Message.Token token) {
             hops.putIfAbsent(
                     new Hop(
@@ -95,6 +104,7 @@ final class StoryTruth {
                             token.view(),
                             token.epoch(),
                             from,
+                            to,
                             token.candidate(),
                             true,
                             token.number()),
@@ -106,6 +116,7 @@ final class StoryTruth {
                             elected.view(),
                             elected.epoch(),
                             from,
+                            to,
                             elected.leader(),
                             false,
                             elected.number()),
@@ -161,26 +172,44 @@ final class StoryTruth {
     }
 
     /**
-     * Counts the hops of all attempts up to this nomination, and one announcement for each sender of its token.
-     *
-     * @param ofAllViews false to leave out the tokens of nodes that are not in the winner's ring
+     * Returns when each token and announcement of the election's epochs was first sent, if its sender is one of these.
      */
-    long messages(long log, long formerEpoch, Traced nominated, boolean ofAllViews) {
-        long epoch = nominated.event().epoch();
-        List<Hop> own = hops.keySet().stream()
-                .filter(hop -> hop.log() == log && hop.epoch() > formerEpoch && hop.epoch() <= epoch)
-                .filter(hop -> hops.get(hop) <= nominated.atMs() && (hop.isToken() || hop.epoch() < epoch))
+    List<Long> hopTimes(ElectionAccount told, Predicate<Uid> isSender) {
+        return hopsOf(told)
+                .filter(hop -> isSender.test(hop.from()))
+                .map(hops::get)
+                .sorted()
                 .toList();
-        List<Hop> winning = own.stream()
-                .filter(hop -> hop.epoch() == epoch
-                        && hop.candidate().equals(nominated.event().node()))
+    }
+
+    /**
+     * Counts the hops in the winner's view until its announcement set out on its last hop, which must have happened.
+     */
+    long hopsUntilLapEnded(ElectionAccount told) {
+        List<Hop> last = hopsOf(told)
+                .filter(hop -> !hop.isToken()
+                        && hop.candidate().equals(told.leader())
+                        && hop.to().equals(told.leader()))
                 .toList();
-        long lap = winning.stream().map(Hop::from).distinct().count();
-        Set<ViewId> views = winning.stream().map(Hop::view).collect(Collectors.toSet());
-        return own.stream()
-                        .filter(hop -> ofAllViews || views.contains(hop.view()))
-                        .count()
-                + (lap > 1 ? lap : 0);
+        assertThat(last).as("the last hop of the announcement of %s", told).isNotEmpty();
+        long endMs = last.stream().mapToLong(hops::get).min().orElseThrow();
+        return hopsOf(told)
+                .filter(hop -> hop.view().equals(last.get(0).view()) && hops.get(hop) <= endMs)
+                .count();
+    }
+
+    private Stream<Hop> hopsOf(ElectionAccount told) {
+        return hops.keySet().stream()
+                .filter(hop ->
+                        hop.log() == told.log() && hop.epoch() > told.formerEpoch() && hop.epoch() <= told.epoch());
+    }
+
+    /** Returns when any node has traced a suspicion of this one, or a verdict on it. */
+    Stream<Long> doubtsAbout(Uid node) {
+        return traced.stream()
+                .filter(one ->
+                        one.event().finding() != null && one.event().subject().equals(node))
+                .map(Traced::atMs);
     }
 
     /** Returns whether one node has sent the other a datagram in this period. */

@@ -12,6 +12,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
+import org.gavel.protocol.explain.ElectionMessage.Kind;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
@@ -105,9 +106,15 @@ class ToldFailoverTest {
 
         assertThat(whole.isWhole()).isTrue();
         for (SimulatedNode node : world.livingNodes()) {
-            assertThat(explain(event -> event.node().equals(node.uid())))
-                    .extracting(ElectionAccount::former, ElectionAccount::messages, ElectionAccount::phases)
-                    .containsExactly(whole.former(), whole.messages(), whole.phases());
+            ElectionAccount partial = explain(event -> event.node().equals(node.uid()));
+            assertThat(partial)
+                    .extracting(ElectionAccount::former, ElectionAccount::phases)
+                    .containsExactly(whole.former(), whole.phases());
+            assertThat(partial.lcr().count(Kind.TOKEN)).isEqualTo(whole.lcr().count(Kind.TOKEN));
+            assertThat(partial.isWhole())
+                    .as("one node cannot know how far the announcement got")
+                    .isFalse();
+            assertThat(partial.lcr().missingCount()).isPositive();
         }
     }
 

@@ -15,6 +15,8 @@ import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.explain.ElectionMessages;
+import org.gavel.protocol.explain.FailoverTime;
 import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
@@ -40,9 +42,9 @@ class MarkersTest {
                 atMs,
                 atMs - sinceMs,
                 Succession.Phases.NONE,
+                FailoverTime.withoutPhases(atMs - sinceMs),
                 List.of(),
-                5,
-                true,
+                ElectionMessages.NONE,
                 1,
                 0,
                 false,

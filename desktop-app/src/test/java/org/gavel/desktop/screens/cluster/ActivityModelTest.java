@@ -18,6 +18,8 @@ import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.explain.ElectionMessages;
+import org.gavel.protocol.explain.FailoverTime;
 import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
@@ -152,9 +154,9 @@ class ActivityModelTest {
                 9,
                 9 - 0,
                 Succession.Phases.NONE,
+                FailoverTime.withoutPhases(9),
                 candidates,
-                5,
-                true,
+                ElectionMessages.NONE,
                 1,
                 0,
                 false,

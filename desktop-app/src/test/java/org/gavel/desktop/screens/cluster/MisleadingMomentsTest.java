@@ -82,6 +82,30 @@ class MisleadingMomentsTest {
     }
 
     @Test
+    void shouldLetTheElectionAndADeadMachineOutrankANodeThatIsKeptDown() {
+        open(Shape.LAB);
+        SimulatedNode auctioneer = cluster.leader(LAMP).orElseThrow();
+        cluster.keepDown(List.of(auctioneer));
+        user.settle();
+        News news = News.of(user.view(), List.of(), "");
+        assertThat(news.lines().get(0)).startsWith("Kept down: " + auctioneer.name());
+        assertThat(news.urgency()).as("a fault would cover the election's card").isEqualTo(News.Urgency.WARNING);
+
+        String other = auctioneer.machine().equals("pc-2") ? "pc-3" : "pc-2";
+        cluster.stop(
+                "power off",
+                cluster.world.livingNodes().stream()
+                        .filter(node -> node.machine().equals(other))
+                        .toList(),
+                SimulatedNode::powerOff);
+        user.settle();
+
+        assertThat(News.of(user.view(), List.of(), "").lines())
+                .extracting(line -> line.split(" ")[0])
+                .containsSubsequence("Machine", "Kept");
+    }
+
+    @Test
     void shouldSayThatTheSmallerSideTakesBidsWithTwoVotes() {
         open(Shape.LAB);
         cutOff(Stream.concat(

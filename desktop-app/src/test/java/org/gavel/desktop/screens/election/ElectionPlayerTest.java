@@ -26,6 +26,8 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.ElectionAccounts;
+import org.gavel.protocol.explain.ElectionMessages;
+import org.gavel.protocol.explain.FailoverTime;
 import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Succession;
@@ -334,9 +336,9 @@ class ElectionPlayerTest {
                 atMs,
                 0,
                 Succession.Phases.NONE,
+                FailoverTime.withoutPhases(0),
                 List.of(),
-                0,
-                true,
+                ElectionMessages.NONE,
                 1,
                 0,
                 false,

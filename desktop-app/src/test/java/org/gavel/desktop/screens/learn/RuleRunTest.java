@@ -77,7 +77,10 @@ class RuleRunTest {
             assertThat(tones(frame, Row::name, tie.group(1), number)).containsExactly(Tone.DONE);
             assertThat(tones(frame, Row::name, tie.group(2), number)).containsExactly(Tone.MISSING);
         });
-        assertThat(frames.get(vote + 1).caption()).endsWith("adopts a log without the bid.");
+        assertThat(frames.get(vote).caption()).contains("the only 2 nodes that have answered", "they differ");
+        assertThat(frames.get(vote + 1).caption())
+                .startsWith("The vote is a tie, which goes to the node with the lower ID.")
+                .endsWith("adopts a log without the bid.");
         assertThat(tones(frames.get(vote + 1), Row::note, "nominated", number)).containsExactly(Tone.MISSING);
         assertThat(tones(frames.get(frames.size() - 1), Row::note, "auctioneer", number))
                 .containsExactly(Tone.MISSING);

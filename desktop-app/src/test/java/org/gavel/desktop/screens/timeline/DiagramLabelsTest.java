@@ -74,6 +74,6 @@ class DiagramLabelsTest {
     private SpaceTimeDiagram diagram() {
         Wording wording = new Wording();
         wording.name(EMBER, "ember");
-        return DiagramLayout.of(entries, List.of(), List.of(EMBER, CEDAR), Topic.ALL, false, wording);
+        return DiagramLayout.of(entries, List.of(), List.of(EMBER, CEDAR), Topic.ALL, false, null, wording);
     }
 }

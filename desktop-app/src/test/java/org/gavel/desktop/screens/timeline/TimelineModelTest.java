@@ -8,6 +8,8 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.Tick;
 import org.gavel.protocol.explain.ElectionAccount;
+import org.gavel.protocol.explain.ElectionMessages;
+import org.gavel.protocol.explain.FailoverTime;
 import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -84,9 +86,9 @@ class TimelineModelTest {
                 20,
                 20 - 10,
                 Succession.Phases.NONE,
+                FailoverTime.withoutPhases(10),
                 List.of(),
-                0,
-                true,
+                ElectionMessages.NONE,
                 1,
                 0,
                 false,

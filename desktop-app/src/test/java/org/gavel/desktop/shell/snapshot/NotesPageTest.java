@@ -60,12 +60,12 @@ class NotesPageTest {
 
         TestWindow.run(() -> {
             NotesPage page = new NotesPage(
-                    new NotesPage.Content(NotesPart.PAGE, "hall", view, List.of(), ""),
+                    new NotesPage.Content(NotesPart.DIAGRAM, "hall", view, List.of(), ""),
                     Optional.of(new PrintedDiagram(election, List.of(), view)),
                     new ManualClock());
             SoftAssertions.assertSoftly(softly -> {
                 softly.assertThat(words(page)).contains(election.sentence());
-                softly.assertThat(words(page.lookup(".ring-middle"))).contains(auction);
+
                 softly.assertThat(page.lookup("#" + Ids.Timeline.DIAGRAM).getAccessibleText())
                         .doesNotContain(" 0 messages");
             });

@@ -28,8 +28,8 @@ record ElectionLines(NodeNameIndex names, ZoneId zone) {
     List<String> text(ElectionAccount account, List<TraceEvent> events, LocalDate today) {
         List<String> lines = new ArrayList<>();
         lines.add(Tables.plain(Timestamps.text(account.atMs(), zone, today) + "  " + account.sentence(names)));
-        if (!events.isEmpty() && !account.phasesSentence().isEmpty()) {
-            lines.add("  " + account.phasesSentence());
+        if (!events.isEmpty() && !account.phasesSentence(names).isEmpty()) {
+            lines.add("  " + account.phasesSentence(names));
         }
         for (TraceEvent event : events) {
             lines.add(Tables.plain(String.format(
@@ -93,6 +93,12 @@ record ElectionLines(NodeNameIndex names, ZoneId zone) {
                 account.sentence(names),
                 "durationMs",
                 account.durationMs(),
+                "failoverMs",
+                account.time().totalMs(),
+                "failoverAtLeast",
+                account.time().isLowerBound(),
+                "lastHeardMs",
+                known(account.time().lastHeardMs()),
                 "phases",
                 Json.object(
                         "silenceMs",

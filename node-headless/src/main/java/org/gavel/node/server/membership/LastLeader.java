@@ -64,12 +64,17 @@ final class LastLeader {
         lostMs = context.host().nowMs();
     }
 
+    /** Returns how long ago this node began to doubt the leader, or 0 if it has nothing against it. */
+    long doubtedAgoMs() {
+        return kind == Kind.NONE ? 0 : context.host().nowMs() - lostMs;
+    }
+
     ElectionCause cause(long lastLedMs) {
         long nowMs = context.host().nowMs();
-        long ageMs = kind == Kind.NONE ? 0 : nowMs - lostMs;
+
         return uid.isNobody()
                 ? ElectionCause.NONE
-                : new ElectionCause(kind, uid, epoch, context.self().uid(), finding, ageMs, nowMs - lastLedMs);
+                : new ElectionCause(kind, uid, epoch, context.self().uid(), finding, doubtedAgoMs(), nowMs - lastLedMs);
     }
 
     /** Returns true if the member runs on the lost leader's machine, and so may have failed with it. */

@@ -12,6 +12,7 @@ import org.gavel.protocol.wire.ElectionRecord.Part;
 import org.gavel.protocol.wire.Succession;
 import org.gavel.protocol.wire.Succession.Effort;
 import org.gavel.protocol.wire.Succession.Occasion;
+import org.gavel.protocol.wire.Succession.OwnTimes;
 import org.gavel.protocol.wire.Succession.Phases;
 
 /** Adds the election, and the silence before it, to the record of this node's failover. It makes no decisions. */
@@ -76,7 +77,18 @@ final class SuccessionWriter {
                 new Effort(effort.messages(), effort.rounds(), effort.isWhole() && isAboutFormer, effort.hadNoQuorum()),
                 new Phases(silenceMs, spansFormer ? Succession.UNKNOWN : nomination.durationMs(), recoveryMs),
                 cause.kind() == ElectionCause.Kind.NONE ? ageMs : Math.max(ageMs, cause.ageMs()),
-                new Occasion(nomination.caller(), occasion.confirmedDead(), occasion.isForgetting()));
+                new Occasion(nomination.caller(), occasion.confirmedDead(), occasion.isForgetting()),
+                spansFormer ? null : ownTimes(predecessor(draft.formerEpoch(), last), cause, recoveryMs));
+    }
+
+    /** A doubt does not count if others have seen the predecessor lead since. Their word is up to a lap late. */
+    private OwnTimes ownTimes(Optional<LastLeader> predecessor, ElectionCause cause, long recoveryMs) {
+        long joinedAgoMs = nomination.ownDurationMs() + recoveryMs;
+        long suspectedAgoMs = predecessor
+                .map(LastLeader::doubtedAgoMs)
+                .filter(ms -> ms <= cause.ledAgoMs() + joinedAgoMs)
+                .orElse(0L);
+        return new OwnTimes(suspectedAgoMs, joinedAgoMs);
     }
 
     /** Counts only what is certain: each member that took part has sent the winning token. */

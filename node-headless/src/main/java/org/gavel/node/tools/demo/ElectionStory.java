@@ -62,7 +62,8 @@ final class ElectionStory {
         }
         return switch (event.protocol()) {
             // Passed on is told by the token's being sent, which follows at once; the announcement by who hears of it.
-            case "election" -> !event.is(TraceKind.TOKEN_PASSED) && !event.is(TraceKind.ELECTED_SENT) && (!event.is(TraceKind.ELECTED) || told.add(event.kind()));
+            case "election" -> !event.is(TraceKind.TOKEN_PASSED) && !event.is(TraceKind.ELECTED_SENT) && !event.is(TraceKind.ELECTED_RECEIVED)
+                    && (!event.is(TraceKind.ELECTED) || told.add(event.kind()));
             case "replication" -> switch (event.type()) {
                 case PROMISED, SERVING, CANDIDATE, TAKE_OVER_FAILED -> true;
                 default -> false;

@@ -79,6 +79,11 @@ public final class BrokenRule {
         return patch.about().get("why");
     }
 
+    /** Returns a sentence on how the patched code decides between equally common logs, or an empty string. */
+    String tieBreak() {
+        return patch.about().getOrDefault("tie", "");
+    }
+
     FaultScript faultScript() {
         return FaultScript.valueOf(patch.about().get("trouble"));
     }

@@ -49,6 +49,7 @@ final class LogRecorder {
     record Adoption(String nominee, String comparison, String choice) {}
 
     private final World world;
+    private final String tieBreak;
     private final Map<String, Log> logs = new TreeMap<>();
     /** Each nominee's log as it was before it adopted another. */
     private final Map<String, Log> beforeAdoption = new HashMap<>();
@@ -64,7 +65,8 @@ final class LogRecorder {
     private long electingMs = -1;
     private String caption = "Each row shows the bids in one node's log. A tick marks a bid that was accepted.";
 
-    LogRecorder(World world) {
+    LogRecorder(World world, String tieBreak) {
+        this.tieBreak = tieBreak;
         this.world = world;
     }
 
@@ -198,10 +200,18 @@ final class LogRecorder {
                 .findFirst()
                 .map(bid -> new Adoption(
                         nominee,
-                        nominee + " compares the logs of the first nodes to promise: " + holders(promisers, bid) + ".",
-                        nominee + " adopts a log "
+                        nominee + " compares the logs of the only "
+                                + (promisers.size() == 1 ? "node that has" : promisers.size() + " nodes that have")
+                                + " answered so far: " + holders(promisers, bid) + ".",
+                        tie(promisers, bid, nominee) + nominee + " adopts a log "
                                 + (LoggedBid.in(world, world.node(nominee)).contains(bid) ? "with" : "without")
                                 + " the bid."));
+    }
+
+    private String tie(List<String> promisers, LoggedBid bid, String nominee) {
+        long having = promisers.stream().filter(name -> had(name, bid)).count();
+        boolean isKept = LoggedBid.in(world, world.node(nominee)).contains(bid);
+        return 2 * having == promisers.size() && !isKept && !tieBreak.isEmpty() ? tieBreak + " " : "";
     }
 
     private String holders(List<String> promisers, LoggedBid bid) {
@@ -211,8 +221,8 @@ final class LogRecorder {
         String entry = bid.phrase() + " #" + bid.index();
         return having.isEmpty()
                 ? "none of them (" + String.join(", ", lacking) + ") has " + entry
-                : having.size() + " with " + entry + " (" + String.join(", ", having) + ") and " + lacking.size()
-                        + " without (" + String.join(", ", lacking) + ")";
+                : "they differ, " + having.size() + " with " + entry + " (" + String.join(", ", having) + ") and "
+                        + lacking.size() + " without (" + String.join(", ", lacking) + ")";
     }
 
     private boolean had(String name, LoggedBid bid) {

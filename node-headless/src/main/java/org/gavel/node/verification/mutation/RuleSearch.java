@@ -121,7 +121,7 @@ public final class RuleSearch {
     }
 
     private ScenarioInput input(long seed, List<Integer> leftOut) {
-        return new ScenarioInput(rule.faultScript(), seed, leftOut, LONGEST_MS, false);
+        return new ScenarioInput(rule.faultScript(), rule.tieBreak(), seed, leftOut, LONGEST_MS, false);
     }
 
     private ScenarioResult runPatched(ScenarioInput input) {

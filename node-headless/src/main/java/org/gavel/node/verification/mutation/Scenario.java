@@ -53,7 +53,7 @@ public final class Scenario {
                         defaults.items(),
                         input.faultScript().needsDisks(),
                         0));
-        recorder = new ScenarioRecorder(world, input.recorded());
+        recorder = new ScenarioRecorder(world, input.recorded(), input.tieBreak());
         world.network().onFailure((host, failure) -> {
             host.crash();
             recorder.tell(

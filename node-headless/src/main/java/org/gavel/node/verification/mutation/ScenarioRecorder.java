@@ -44,11 +44,11 @@ final class ScenarioRecorder {
     private Consumer<JsonObject> marking = line -> {};
 
     /** @param recorded whether to produce a recording as well as the steps; the scenario runs the same either way */
-    ScenarioRecorder(World world, boolean recorded) {
+    ScenarioRecorder(World world, boolean recorded, String tieBreak) {
         this.world = world;
         this.recorded = recorded;
         monitorHost = world.newHost("window");
-        logs = new LogRecorder(world);
+        logs = new LogRecorder(world, tieBreak);
         if (recorded) {
             world.traces(this::onTrace);
             world.network().afterStep(this::recordLogs);

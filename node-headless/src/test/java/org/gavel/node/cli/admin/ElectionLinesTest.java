@@ -9,10 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.gavel.node.cli.Program;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.explain.ElectionMessage;
+import org.gavel.protocol.explain.ElectionMessages;
+import org.gavel.protocol.explain.FailoverTime;
 import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.identity.Uid;
@@ -45,9 +50,12 @@ class ElectionLinesTest {
             AT_MS,
             1_500,
             new Succession.Phases(1_431, 21, 48),
+            new FailoverTime(120, 1_380, 51, 21, 48, false, false),
             List.of(FJORD, new Uid(3_000)),
-            6,
-            true,
+            new ElectionMessages(
+                    Map.of(),
+                    Collections.nCopies(6, ElectionMessage.missing(ElectionMessage.Kind.TOKEN, 2, FJORD, FJORD, AMBER)),
+                    true),
             1,
             0,
             false,
@@ -78,8 +86,8 @@ class ElectionLinesTest {
     void shouldPrintAnElectionInOneLineWithItsEventsBelow() {
         assertThat(lines.text(account, List.of(dead), DAY))
                 .containsExactly(
-                        "08:00:01  amber crashed. fjord (0fa0) took over lamp-1 in 1.5 s (highest ID of 2 candidates, 6 messages). No bids lost.",
-                        "  The phases: the silence took 1.4 s, the election took 21 ms, promises and the log took 48 ms.",
+                        "08:00:01  amber crashed. fjord (0fa0) took over lamp-1 in 120 ms (highest ID of 2 candidates, 6 messages). No bids lost.",
+                        "  The phases: suspicion 51 ms, election 21 ms, promises and log 48 ms. amber was last heard 1.4 s before the first suspicion.",
                         "    +0.000 s  L0      fjord     amber(1388) is dead");
         assertThat(lines.text(account, List.of(), DAY.plusDays(1)))
                 .as("of another day")
@@ -139,11 +147,17 @@ class ElectionLinesTest {
                         "lost",
                         "sentence",
                         "durationMs",
+                        "failoverMs",
+                        "failoverAtLeast",
+                        "lastHeardMs",
                         "phases",
                         "events");
         assertThat(json.get("leader").getAsString()).isEqualTo("0000000000000fa0");
         assertThat(json.get("of").getAsString()).isEqualTo("lamp-1");
         assertThat(json.get("cause").getAsString()).isEqualTo("ended");
+        assertThat(List.of("durationMs", "failoverMs", "lastHeardMs"))
+                .map(field -> json.get(field).getAsLong())
+                .containsExactly(1_500L, 120L, 1_380L);
         assertThat(json.getAsJsonArray("events")).singleElement().satisfies(e -> assertThat(
                         e.getAsJsonObject().get("node").getAsString())
                 .isEqualTo("0000000000000fa0"));

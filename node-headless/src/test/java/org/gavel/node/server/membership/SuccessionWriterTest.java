@@ -44,8 +44,8 @@ class SuccessionWriterTest {
         ElectionRecord election =
                 new ElectionRecord(ElectionCause.NONE, Map.of(WINNER, Part.CANDIDATE, new Uid(5), Part.CANDIDATE));
         SuccessionWriter writer = new SuccessionWriter(context);
-        writer.onNominated(
-                new ElectionResult(election, new Effort(9, 2, true, false), WINNER, firstEpoch, 660, host.nowMs()));
+        writer.onNominated(new ElectionResult(
+                election, new Effort(9, 2, true, false), WINNER, firstEpoch, 660, 660, host.nowMs()));
         Succession draft = new Succession(
                 3, WINNER, new Uid(8), 2, 25, Succession.NO_ELECTION, Effort.NONE, Phases.NONE, 0, Occasion.NONE);
         return writer.complete(draft, new LastLeader(context, new Uid(9), 1));

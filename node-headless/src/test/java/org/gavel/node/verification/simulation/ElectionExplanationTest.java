@@ -16,7 +16,6 @@ import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -84,6 +83,7 @@ class ElectionExplanationTest {
     @Test
     void shouldExplainEveryElectionCorrectly() {
         int complete = 0;
+        int counted = 0;
         int late = 0;
         int all = 0;
         for (long seed = 1; seed <= SEEDS; seed++) {
@@ -95,7 +95,11 @@ class ElectionExplanationTest {
             Observed observed = runs.get(runs.size() - 1);
             for (ElectionAccount account : observed.explained) {
                 verify(account, observed, "seed " + seed + ": " + account);
-                complete += account.isWhole() ? 1 : 0;
+                // The announcement of a ring's founder is cut short, because the others join it at once.
+                if (!isBootstrap(account)) {
+                    counted++;
+                    complete += account.isWhole() ? 1 : 0;
+                }
                 all++;
             }
             for (ElectionAccount account : observed.explainedLate()) {
@@ -105,7 +109,11 @@ class ElectionExplanationTest {
         }
         assertThat(all).isGreaterThan(2 * (int) SEEDS);
         assertThat(late).as("elections that a live node remembers").isGreaterThan(all * 6 / 10);
-        assertThat(complete).as("accounts that include every message").isGreaterThan(all * 8 / 10);
+        assertThat(complete).as("accounts that include every message").isGreaterThan(counted * 8 / 10);
+    }
+
+    private static boolean isBootstrap(ElectionAccount account) {
+        return account.cause() == Cause.FIRST && account.isOfRing();
     }
 
     private static void verify(ElectionAccount account, Observed observed, String as) {
@@ -129,7 +137,7 @@ class ElectionExplanationTest {
                         && l.epoch() > account.formerEpoch()
                         && l.epoch() < account.epoch()
                         && account.cause() != Cause.UNKNOWN);
-        if (account.cause() != Cause.FIRST || account.group() != Links.RING_GROUP) {
+        if (!isBootstrap(account)) {
             long messages = observed.tap.messages(account);
             assertThat((long) account.messages()).as(as).isBetween(account.isWhole() ? messages : 0, messages);
         }

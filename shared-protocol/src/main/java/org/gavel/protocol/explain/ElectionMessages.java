@@ -1,0 +1,145 @@
+package org.gavel.protocol.explain;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.gavel.protocol.explain.ElectionMessage.Kind;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.ElectionRecord.Part;
+import org.gavel.protocol.wire.Succession;
+
+/**
+ * The one list of an election's messages, from which every count and drawing comes. It holds the hops that the events
+ * show, and a missing one for each further hop that is certain. An announcement counts only as far as it is known to
+ * have got.
+ *
+ * @param ring the members in ring order with their parts, as the winning token found them
+ * @param all the messages by attempt, and then in the order of cause and effect; the missing ones end their attempt
+ * @param isWhole false if there may have been more
+ */
+public record ElectionMessages(Map<Uid, Part> ring, List<ElectionMessage> all, boolean isWhole) {
+    public static final ElectionMessages NONE = new ElectionMessages(Map.of(), List.of(), true);
+
+    /** Lists the messages of the election in this record. Its events must be in causal order. */
+    static ElectionMessages of(Succession record, List<TraceEvent> events) {
+        Map<Uid, Part> ring = record.election().parts();
+        if (record.effort().messages() == 0) {
+            return new ElectionMessages(ring, List.of(), record.effort().isWhole());
+        }
+        List<ElectionMessage> traced = ElectionMessage.in(ofSide(record.leader(), lap(record), events));
+        List<ElectionMessage> missing = missing(record, traced);
+        List<Uid> seats = List.copyOf(ring.keySet());
+        int first = seats.indexOf(record.leader());
+        List<ElectionMessage> all = Stream.concat(traced.stream(), missing.stream())
+                .sorted(Comparator.comparingLong(ElectionMessage::epoch)
+                        .thenComparing(ElectionMessage::isMissing)
+                        .thenComparingInt(ElectionMessage::step)
+                        .thenComparingInt(
+                                message -> Math.floorMod(seats.indexOf(message.from()) - first, seats.size() + 1)))
+                .toList();
+        boolean isOver = !expectsLap(record) || events.stream().anyMatch(event -> endsLap(event, record));
+        return new ElectionMessages(ring, all, record.effort().isWhole() && missing.isEmpty() && isOver);
+    }
+
+    /** Returns whether the record's announcement must go round a ring. */
+    static boolean expectsLap(Succession record) {
+        return isRecordedByWinner(record) && !lap(record).isEmpty();
+    }
+
+    /** Returns whether the event is an end of the hop that brings the record's announcement back to the winner. */
+    static boolean endsLap(TraceEvent event, Succession record) {
+        return (event.is(TraceKind.ELECTED_SENT) || event.is(TraceKind.ELECTED_RECEIVED))
+                && event.subject().equals(record.leader())
+                && MessageKey.of(event).receiver().equals(record.leader())
+                && (event.group() == Links.NODE_GROUP
+                        || event.epoch() > record.formerEpoch() && event.epoch() <= record.epoch());
+    }
+
+    /** For recordings of early versions, a record is inferred from the events. It counts only what they show. */
+    private static boolean isRecordedByWinner(Succession record) {
+        return !record.phases().equals(Succession.Phases.NONE);
+    }
+
+    /** Returns the members that have sent the winning token, in ring order. */
+    private static List<Uid> lap(Succession record) {
+        List<Uid> lap = record.election().parts().entrySet().stream()
+                .filter(member -> member.getValue() == Part.CANDIDATE || member.getValue() == Part.RELAY)
+                .map(Map.Entry::getKey)
+                .toList();
+        return lap.size() > 1 ? lap : List.of();
+    }
+
+    /** Leaves out the nodes that held an election of their own beyond a network partition. */
+    public static List<TraceEvent> ofSide(Uid winner, Collection<Uid> partners, List<TraceEvent> events) {
+        Set<Uid> side = new HashSet<>(partners);
+        side.add(winner);
+        List<TraceEvent> receipts =
+                events.stream().filter(TraceEvent::isReceipt).toList();
+        int before;
+        do {
+            before = side.size();
+            for (TraceEvent receipt : receipts) {
+                if (side.contains(receipt.node()) || side.contains(receipt.peer())) {
+                    side.add(receipt.node());
+                    side.add(receipt.peer());
+                }
+            }
+        } while (side.size() > before);
+        return events.stream().filter(event -> side.contains(event.node())).toList();
+    }
+
+    private static List<ElectionMessage> missing(Succession record, List<ElectionMessage> traced) {
+        Uid winner = record.leader();
+        List<Uid> lap = isRecordedByWinner(record) ? lap(record) : List.of();
+        List<ElectionMessage> ofWinner = traced.stream()
+                .filter(message -> message.carries().equals(winner))
+                .toList();
+        long epoch = ofWinner.stream().mapToLong(ElectionMessage::epoch).max().orElse(record.epoch());
+        List<ElectionMessage> announced = ofWinner.stream()
+                .filter(message -> !lap.isEmpty() && message.kind() == Kind.ANNOUNCEMENT && message.epoch() == epoch)
+                .toList();
+        List<ElectionMessage> missing = new ArrayList<>();
+        for (int i = 0; i < lap.size(); i++) {
+            Uid sender = lap.get(i);
+            if (ofWinner.stream()
+                    .noneMatch(message ->
+                            message.kind() == Kind.TOKEN && message.from().equals(sender))) {
+                missing.add(ElectionMessage.missing(Kind.TOKEN, epoch, winner, sender, lap.get((i + 1) % lap.size())));
+            }
+        }
+        // The record has added a whole lap of announcements to what its token has counted.
+        int unnamed = record.effort().messages() - lap.size() - (traced.size() - announced.size()) - missing.size();
+        missing.addAll(Collections.nCopies(
+                Math.max(0, unnamed), ElectionMessage.missing(Kind.TOKEN, epoch, Uid.NOBODY, Uid.NOBODY, Uid.NOBODY)));
+        announced.stream()
+                .map(ElectionMessage::from)
+                .distinct()
+                .filter(sender -> !sender.equals(winner)
+                        && announced.stream().noneMatch(message -> message.to().equals(sender)))
+                .forEach(sender ->
+                        missing.add(ElectionMessage.missing(Kind.ANNOUNCEMENT, epoch, winner, Uid.NOBODY, sender)));
+        return missing;
+    }
+
+    public int count(Kind kind) {
+        return (int) all.stream().filter(message -> message.kind() == kind).count();
+    }
+
+    public int missingCount() {
+        return (int) all.stream().filter(ElectionMessage::isMissing).count();
+    }
+
+    /** Returns the number of messages as it is told, such as "9" or "at least 48". */
+    public String figure() {
+        return (isWhole ? "" : "at least ") + all.size();
+    }
+}
