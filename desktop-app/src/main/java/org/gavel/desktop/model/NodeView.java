@@ -132,8 +132,16 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHe
         return uid.shortForm();
     }
 
-    /** 'active of lamp-3', 'INM', 'idle'. A follower that has just become INM is INM, whatever it has not handed over yet. */
+    /** Returns its roles, such as "manager" or "manager and auctioneer". */
+    public String roles() {
+        return role.word() + otherRole().map(other -> " and " + other.word()).orElse("");
+    }
+
+    /** Returns its roles with their auction, such as "idle" or "manager and follower of lamp-3". */
     public String duty() {
-        return auctionId.isEmpty() || role == Role.INM ? role.word() : role.word() + " of " + auctionId;
+        if (auctionId.isEmpty()) {
+            return role.word();
+        }
+        return role == Role.INM ? roles() + " of " + auctionId : role.word() + " of " + auctionId + (otherRole().isPresent() ? " and manager" : "");
     }
 }

@@ -122,7 +122,8 @@ class HandoutTest {
         world.manager().kill();
         run(8_000);
 
-        assertThat(handout().seats()).contains(new Handout.Seat(frozen.uid(), frozen.name(), "silent, skipped", true));
+        assertThat(handout().seats())
+                .contains(new Handout.Seat(frozen.uid(), frozen.name(), "no answer, skipped", true));
         assertThat(handout().rows()).extracting(Handout.Row::fate).contains("lost: receiver skipped");
         assertThat(handout().rows()).extracting(Handout.Row::content).anyMatch(content -> content.endsWith("repeated"));
         assertThat(timeline.arrowsOf(handout().election()))
@@ -145,8 +146,9 @@ class HandoutTest {
         assertThat(handout().rows())
                 .extracting(Handout.Row::heading)
                 .filteredOn(heading -> !heading.isEmpty())
-                .satisfiesExactly(first -> assertThat(first).startsWith("Attempt 1"), second -> assertThat(second)
-                        .startsWith("Attempt 2"));
+                .satisfiesExactly(
+                        first -> assertThat(first).startsWith("Attempt 1"),
+                        second -> assertThat(second).startsWith("Attempt 2").endsWith("did not take office"));
         assertThat(handout().rows())
                 .filteredOn(row -> row.fate().endsWith(" wins"))
                 .hasSize(1);

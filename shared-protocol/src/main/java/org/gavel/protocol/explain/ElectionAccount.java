@@ -60,6 +60,9 @@ public record ElectionAccount(
         HigherIds higher) {
     public static final long LOST_UNKNOWN = -1;
 
+    /** From this time on, a duration is given in tenths of a second. */
+    static final long TENTHS_FROM_MS = 500;
+
     /** What happened to the previous leader. */
     public enum Cause {
         /** There was no previous leader. */
@@ -217,6 +220,6 @@ public record ElectionAccount(
 
     /** Formats tenths of a second, or milliseconds where a tenth would be too coarse. */
     public static String duration(long ms) {
-        return ms < 500 ? Math.max(0, ms) + " ms" : String.format(Locale.ROOT, "%.1f s", ms / 1_000.0);
+        return ms < TENTHS_FROM_MS ? Math.max(0, ms) + " ms" : String.format(Locale.ROOT, "%.1f s", ms / 1_000.0);
     }
 }

@@ -92,11 +92,9 @@ public record ElectionMessage(
                                 null,
                                 null,
                                 reached.merge(key.sender(), 1, Integer::sum)));
-                messages.put(
-                        Key.of(event),
-                        event.isSending()
-                                ? known.with(event, known.receipt, known.skip)
-                                : known.with(known.sending, event, known.skip));
+                // After a new view, a receiver takes a resent datagram for another message. Its first receipt counts.
+                TraceEvent receipt = known.receipt == null && event.isReceipt() ? event : known.receipt;
+                messages.put(Key.of(event), known.with(event.isSending() ? event : known.sending, receipt, known.skip));
                 reached.merge(event.node(), known.step, Math::max);
             }
         }

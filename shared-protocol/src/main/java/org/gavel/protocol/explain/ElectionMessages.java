@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.gavel.protocol.explain.ElectionMessage.Kind;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.ElectionRecord.Part;
@@ -46,7 +45,7 @@ public record ElectionMessages(Map<Uid, Part> ring, List<ElectionMessage> all, b
                         .thenComparingInt(
                                 message -> Math.floorMod(seats.indexOf(message.from()) - first, seats.size() + 1)))
                 .toList();
-        boolean isOver = !expectsLap(record) || events.stream().anyMatch(event -> endsLap(event, record));
+        boolean isOver = !expectsLap(record) || hasReturned(record.leader(), all);
         return new ElectionMessages(ring, all, record.effort().isWhole() && missing.isEmpty() && isOver);
     }
 
@@ -60,8 +59,23 @@ public record ElectionMessages(Map<Uid, Part> ring, List<ElectionMessage> all, b
         return (event.is(TraceKind.ELECTED_SENT) || event.is(TraceKind.ELECTED_RECEIVED))
                 && event.subject().equals(record.leader())
                 && MessageKey.of(event).receiver().equals(record.leader())
-                && (event.group() == Links.NODE_GROUP
-                        || event.epoch() > record.formerEpoch() && event.epoch() <= record.epoch());
+                && event.epoch() == record.epoch();
+    }
+
+    /** Returns whether the winner's last announcement is known to have set out on the hop that ends its lap. */
+    public boolean hasFinishedLap(Uid winner) {
+        return hasReturned(winner, all);
+    }
+
+    private static boolean hasReturned(Uid winner, List<ElectionMessage> messages) {
+        List<ElectionMessage> own = messages.stream()
+                .filter(message -> message.carries().equals(winner))
+                .toList();
+        long epoch = own.stream().mapToLong(ElectionMessage::epoch).max().orElse(0);
+        return own.stream()
+                .anyMatch(message -> message.kind() == Kind.ANNOUNCEMENT
+                        && message.epoch() == epoch
+                        && message.to().equals(winner));
     }
 
     /** For recordings of early versions, a record is inferred from the events. It counts only what they show. */

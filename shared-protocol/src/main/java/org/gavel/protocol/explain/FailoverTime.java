@@ -8,9 +8,9 @@ import org.gavel.protocol.wire.Succession;
 import org.gavel.protocol.wire.Succession.Phases;
 
 /**
- * How long a change of leader took, from the first suspicion until the winner served. The times are those of the
- * winner's monotonic clock. Only an earlier suspicion of another member comes from the tokens. A time that nobody has
- * measured is {@link Succession#UNKNOWN}.
+ * How long a change of leader took, from the first suspicion that the winner knows of until it served. The times are
+ * those of the winner's monotonic clock. Only an earlier suspicion of another member comes from the tokens. A time that
+ * nobody has measured is {@link Succession#UNKNOWN}.
  *
  * @param lastHeardMs the silence before all this: from the winner's last message from its predecessor
  * @param suspicionMs from the first suspicion until the winner sent or received its first token
@@ -92,7 +92,13 @@ public record FailoverTime(
     }
 
     private static String text(long ms, boolean isLowerBound) {
-        return ms == UNKNOWN ? "unknown" : (isLowerBound ? "at least " : "") + ElectionAccount.duration(ms);
+        if (ms == UNKNOWN) {
+            return "unknown";
+        }
+        // A lower bound must not be rounded up.
+        return isLowerBound
+                ? "at least " + ElectionAccount.duration(ms < ElectionAccount.TENTHS_FROM_MS ? ms : ms - ms % 100)
+                : ElectionAccount.duration(ms);
     }
 
     /** Returns a sentence about the silence before the first suspicion, or an empty string if it is unknown. */

@@ -43,10 +43,14 @@ final class ClusterPhrases {
 
     /** Returns a text such as "auctioneer of Banker's lamp", "manager", or both joined by "and". */
     static String duty(NodeView node, List<BoardLine> board) {
-        return duty(node.role(), node.auctionId(), board)
-                + node.otherRole()
-                        .map(other -> " and " + duty(other, node.auctionId(), board))
-                        .orElse("");
+        return duty(node.role(), node.auctionId(), board) + otherDuty(node, board);
+    }
+
+    /** Returns a text such as " and follower of Banker's lamp", or an empty string if the node has one role. */
+    static String otherDuty(NodeView node, List<BoardLine> board) {
+        return node.otherRole()
+                .map(other -> " and " + duty(other, node.auctionId(), board))
+                .orElse("");
     }
 
     static String duty(Role role, String auctionId, List<BoardLine> board) {

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.cluster;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javafx.beans.binding.Bindings;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
@@ -11,6 +12,7 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.MachineView;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Role;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Ids;
@@ -92,8 +94,11 @@ final class FaultForms {
     }
 
     private String roles(List<NodeView> leaders) {
-        return ClusterPhrases.list(
-                leaders.stream().map(node -> node.role().word()).distinct().toList());
+        return ClusterPhrases.list(leaders.stream()
+                .flatMap(node -> Stream.concat(Stream.of(node.role()), node.otherRole().filter(Role::leads).stream()))
+                .map(Role::word)
+                .distinct()
+                .toList());
     }
 
     private List<NodeView> own(MachineView machine) {

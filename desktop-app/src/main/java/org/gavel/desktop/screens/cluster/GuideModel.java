@@ -111,10 +111,7 @@ final class GuideModel {
                         && node.health().isLiving()
                         && node.auctionId().equals(line.auctionId()))
                 .toList();
-        auctioneer = members.stream()
-                .filter(node -> node.role() == Role.ACTIVE)
-                .findFirst()
-                .orElse(null);
+        auctioneer = members.stream().filter(NodeView::leadsAuction).findFirst().orElse(null);
         BoardLine running = members.isEmpty() ? null : line;
         steps = List.of(start(view, running, members.size(), progress), bid(running), kill(running));
     }

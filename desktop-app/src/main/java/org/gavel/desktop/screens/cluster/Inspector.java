@@ -112,8 +112,8 @@ final class Inspector {
 
     void show(NodeView node, ClusterView view, String auctionInFocus) {
         shown = node.uid();
-        InspectorSummary model = new InspectorSummary(node, view);
         NodeView inFocus = node.in(auctionInFocus);
+        InspectorSummary model = new InspectorSummary(inFocus, view);
         mark.setKind(RoleMark.Kind.of(inFocus, view));
         glyph.setContent(
                 switch (mark.kind()) {
@@ -125,8 +125,7 @@ final class Inspector {
                 });
         name.setText(node.name());
         uid.setText("ID " + node.shortUid());
-        duty.setText(ReadingOrder.leftToRight(
-                new InspectorSummary(inFocus, view).duty(desk.board().get())));
+        duty.setText(ReadingOrder.leftToRight(model.duty(desk.board().get())));
         GlossaryTerm.attach(
                 duty, inFocus.role() == Role.FORMER ? "" : inFocus.role().word());
         Visibility.show(model.hasReported(), beliefs);

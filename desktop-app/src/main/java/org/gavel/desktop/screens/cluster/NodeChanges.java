@@ -174,7 +174,8 @@ final class NodeChanges {
             // The successor can be seen before the failure is.
             Role role = first.node.role() == Role.FORMER ? Role.ACTIVE : first.node.role();
             String article = role.leads() ? "the " : role == Role.IDLE ? "" : "a ";
-            detail = "It was " + article + ClusterPhrases.duty(role, first.node.auctionId(), board);
+            detail = "It was " + article + ClusterPhrases.duty(role, first.node.auctionId(), board)
+                    + (role == Role.INM ? ClusterPhrases.otherDuty(first.node, board) : "");
         }
         return new ActivityEntry(first.atMs, first.what.kind, "", who, first.what.words, detail, null);
     }

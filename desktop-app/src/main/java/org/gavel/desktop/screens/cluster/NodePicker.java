@@ -43,9 +43,7 @@ final class NodePicker extends VBox {
     private FlowPane boxes(List<NodeView> nodes) {
         FlowPane boxes = new FlowPane(14, 6);
         for (NodeView node : nodes) {
-            String role = node.auctionId().isEmpty() && !node.role().leads()
-                    ? ""
-                    : " (" + node.role().word() + ")";
+            String role = node.auctionId().isEmpty() && !node.role().leads() ? "" : " (" + node.roles() + ")";
             boxes.getChildren().add(box(node.name() + role, node.name(), List.of(node)));
         }
         return boxes;

@@ -17,8 +17,7 @@ public final class NodeWords {
 
     /** Returns the description for a screen reader and for the tooltip. */
     static String spoken(NodeView node, Kind kind, ClusterView view) {
-        String who = node.name() + ", node ID " + node.shortUid() + ", " + node.duty()
-                + node.otherRole().map(other -> " and " + other.word()).orElse("");
+        String who = node.name() + ", node ID " + node.shortUid() + ", " + node.duty();
         String inm = node.status().inm();
         String manager = inm.isEmpty() ? ", no manager" : ", manager: " + view.nameOf(Uid.parseHex(inm));
         return who

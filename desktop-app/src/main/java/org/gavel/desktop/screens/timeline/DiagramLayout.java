@@ -122,8 +122,9 @@ final class DiagramLayout {
         List<SpaceTimeDiagram.Lane> lanes = lanes(drawn, nodes);
         Map<Long, TimelineEntry> causes = new HashMap<>();
         new HappenedBefore(drawn)
-                .arrows()
-                .forEach(arrow -> causes.put(arrow.received().number(), arrow.sent()));
+                .arrows().stream()
+                        .filter(DiagramLayout::joinsOneMessage)
+                        .forEach(arrow -> causes.put(arrow.received().number(), arrow.sent()));
         List<SpaceTimeDiagram.Arrow> arrows = new ArrayList<>();
         Set<Long> received = new HashSet<>();
         TimelineEntry previous = null;
@@ -153,6 +154,15 @@ final class DiagramLayout {
         });
         double width = Math.max(boxEndX, rightmostX + 2 * PADDING) + PADDING;
         return new SpaceTimeDiagram(lanes, List.copyOf(marks.values()), arrows, boxes, spans, axis, width);
+    }
+
+    /**
+     * A restarted node uses its numbers again, so a receipt without its own sending may find one of an earlier
+     * election.
+     */
+    private static boolean joinsOneMessage(HappenedBefore.Arrow arrow) {
+        return !ElectionMessage.isEnd(arrow.sent().event())
+                || arrow.sent().event().epoch() == arrow.received().event().epoch();
     }
 
     /** Leaves out replication that is not part of a command, and suspicions that add nothing to a known crash. */

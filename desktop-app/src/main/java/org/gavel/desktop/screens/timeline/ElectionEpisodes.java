@@ -30,6 +30,9 @@ final class ElectionEpisodes {
 
         for (Election election : elections) {
             ElectionAccount account = election.account();
+            if (entries.isEmpty() || account.atMs() + AFTER_MS < entries.get(0).atMs()) {
+                continue;
+            }
             Set<ElectionMessage.Key> listed = account.lcr().all().stream()
                     .filter(message -> !message.isMissing())
                     .map(message -> ElectionMessage.Key.of(message.firstEvent()))

@@ -79,7 +79,9 @@ final class LaneHeaders extends Pane {
     }
 
     private static String role(NodeView node, RoleMark.Kind kind) {
-        return kind == RoleMark.Kind.CRASHED && Failure.of(node.why()) != Failure.CRASHED ? "Down" : kind.word();
+        return kind == RoleMark.Kind.CRASHED && Failure.of(node.why()) != Failure.CRASHED
+                ? "Down"
+                : kind == RoleMark.Kind.MANAGER && node.leadsAuction() ? "Leads both" : kind.word();
     }
 
     /** Places the headers beside their lanes. */

@@ -86,12 +86,12 @@ public record Handout(Election election) {
         }
         sentences.add(
                 lcr.all().isEmpty()
-                        ? "LCR sent no message."
+                        ? "No message of LCR is known."
                         : "LCR sent " + lcr.figure() + (lcr.all().size() == 1 ? " message: " : " messages: ")
                                 + count(lcr.count(Kind.TOKEN), "token") + " and "
                                 + count(lcr.count(Kind.ANNOUNCEMENT), "announcement") + ".");
-        if (isAnnouncementOpen()) {
-            sentences.add("The announcement is not known to have finished its lap.");
+        if (!lcr.isWhole() && !lcr.all().isEmpty()) {
+            sentences.add(whyNotWhole());
         }
         if (account().cause() != Cause.FIRST && account().cause() != Cause.UNKNOWN) {
             sentences.add("The change took " + account().time().total() + ".");
@@ -102,12 +102,13 @@ public record Handout(Election election) {
         return String.join(" ", sentences);
     }
 
-    private boolean isAnnouncementOpen() {
-        List<ElectionMessage> all = account().lcr().all();
-        return !all.isEmpty()
-                && all.stream()
-                        .noneMatch(message -> message.kind() == Kind.ANNOUNCEMENT
-                                && message.to().equals(account().leader()));
+    private String whyNotWhole() {
+        if (!account().lcr().hasFinishedLap(account().leader())) {
+            return "The announcement is not known to have finished its lap.";
+        }
+        return account().lcr().missingCount() > 0
+                ? "Some events did not reach the app."
+                : "A node that dropped out, or that knew another ring, may have sent more.";
     }
 
     private boolean isWithoutLoss() {
@@ -134,11 +135,18 @@ public record Handout(Election election) {
                 switch (part) {
                     case CANDIDATE -> node.equals(account().leader()) ? "the winner" : "";
                     case RELAY -> "no candidate";
-                    case DEAD -> node.equals(account().former()) ? "old " + office() + ", skipped" : "down, skipped";
-                    case SILENT -> "silent, skipped";
+                    case DEAD ->
+                        node.equals(account().former())
+                                ? "old " + office() + ", skipped"
+                                : hasSent(node) ? "failed meanwhile" : "down, skipped";
+                    case SILENT -> "no answer, skipped";
                     case AHEAD -> "refused, skipped";
                 };
         return new Seat(node, name(node), note, part != Part.CANDIDATE && part != Part.RELAY);
+    }
+
+    private boolean hasSent(Uid node) {
+        return account().lcr().all().stream().anyMatch(message -> message.from().equals(node));
     }
 
     public List<Row> rows() {
@@ -154,7 +162,7 @@ public record Handout(Election election) {
             rows.add(new Row(
                     rows.size() + 1,
                     message,
-                    begins ? "Attempt " + (epochs.indexOf(message.epoch()) + 1) + ", for epoch " + message.epoch() : "",
+                    begins ? heading(epochs.indexOf(message.epoch()), epochs) : "",
                     message.from().isNobody() && message.to().isNobody()
                             ? "unknown"
                             : name(message.from()) + ", " + name(message.to()),
@@ -163,6 +171,20 @@ public record Handout(Election election) {
                     message.carries().equals(account().leader())));
         }
         return rows;
+    }
+
+    private String heading(int attempt, List<Long> epochs) {
+        String heading = "Attempt " + (attempt + 1) + ", for epoch " + epochs.get(attempt);
+        return attempt == 0
+                ? heading
+                : heading
+                        + account().lcr().all().stream()
+                                .filter(message -> message.epoch() == epochs.get(attempt - 1)
+                                        && message.kind() == Kind.TOKEN
+                                        && message.fate() == ElectionMessage.Fate.RETURNED)
+                                .map(message -> ", because " + name(message.to()) + " did not take office")
+                                .findFirst()
+                                .orElse(", because nobody took office");
     }
 
     private static String content(ElectionMessage message) {
@@ -257,14 +279,18 @@ public record Handout(Election election) {
         String promises = names.size() == 1
                 ? leader + " got a quorum of promises for epoch " + account().epoch() + "."
                 : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.get(names.size() - 1)
-                        + " promised epoch " + account().epoch() + ", and together they are a quorum.";
+                        + " promised epoch " + account().epoch()
+                        + ". They are a quorum, which is a majority of the nodes that vote.";
         long lastIndex = promised().map(event -> event.facts().index()).orElse(0L);
         String log = account().cause() == Cause.FIRST
                 ? " There was no earlier log to adopt."
                 : " " + leader + " adopted the most up-to-date of their logs"
                         + (lastIndex > 0 ? ", which ends with entry " + lastIndex : "")
-                        + ", and served once its no-op entry was committed.";
-        return promises + log + losses();
+                        + (account().time().mayEndLater()
+                                ? "."
+                                : ", and served once a quorum had stored its own first entry, the no-op.");
+        return "LCR only nominates a node. To lead for a numbered term, called an epoch, it needs promises. " + promises
+                + log + losses();
     }
 
     private String losses() {

@@ -74,7 +74,7 @@ final class HandoutParts {
                             : row(row, width));
         }
         parts.add(text(
-                "A filled number carries the winner's ID. A hop counts once, however often its datagram was sent."
+                "IDs are hexadecimal. A node that receives a higher ID before it has started sends no token of its own. A filled number carries the winner's ID. A hop counts once, however often its datagram was sent."
                         + (rows.stream()
                                         .anyMatch(row -> !row.message().isMissing()
                                                 && row.message().carries().isNobody())
@@ -116,12 +116,12 @@ final class HandoutParts {
         bands.stream().skip(1).forEach(band -> parts.add(HandoutShapes.styled(new VBox(band), "handout-section")));
         int missing = handout.account().lcr().missingCount();
         String caption = !hasLanes
-                ? "There is no diagram, because "
+                ? "The phases are not to scale. There is no diagram, because "
                         + (missing == handout.account().messages()
                                 ? "no message is known."
                                 : "it would be too large to read.")
-                : "Each line is a node, and each arrow is a message. The columns are steps, and are not to scale. A question mark is a suspicion, a barred circle a discarded message, a cross one without a receipt, and a diamond a nomination."
-                        + " Heartbeats, probes, pre-votes, acknowledgements, promises beyond the quorum and the no-op are left out"
+                : "Each line is a node, and each numbered arrow is a message of LCR. The columns are steps, and are not to scale. A question mark is a suspicion, a barred circle a discarded message, a cross one without a receipt, and a diamond a nomination."
+                        + " Heartbeats, probes, pre-votes, acknowledgements, the no-op, and requests and promises beyond the quorum are left out"
                         + (missing > 0 ? ", and so are the messages whose events are missing." : ".");
         parts.add(text(
                 (caption + " "

@@ -46,6 +46,8 @@ class OneStoryTest {
 
     /** In this seed, a winner has missed the whole epoch of its predecessor. */
     private static final long MISSED_PREDECESSOR = 108_003_096;
+    /** In this one, a restarted node numbers a message as it did in an earlier election. */
+    private static final long REUSED_NUMBER = 120_000_073;
 
     /** The clusters. In the small one, the manager soon serves the auction too. */
     private enum Shape {
@@ -82,7 +84,8 @@ class OneStoryTest {
     static LongStream seeds() {
         long first = Long.getLong("gavel.seed", 1);
         return LongStream.concat(
-                LongStream.range(first, first + Long.getLong("gavel.seeds", SEEDS)), LongStream.of(MISSED_PREDECESSOR));
+                LongStream.range(first, first + Long.getLong("gavel.seeds", SEEDS)),
+                LongStream.of(MISSED_PREDECESSOR, REUSED_NUMBER));
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -101,6 +101,19 @@ class ScriptWriterTest {
     }
 
     @Test
+    void shouldExplainAnEmptyTokenWhereItIsSentAndWhereItIsDiscarded() {
+        trace(EMBER, "token-sent", Uid.NOBODY, DELTA, ++messages, 2, null);
+        trace(DELTA, "token-swallowed", Uid.NOBODY, EMBER, messages, 2, null);
+
+        assertThat(steps(Uid.NOBODY))
+                .extracting(Step::caption)
+                .filteredOn(caption -> caption.headline().contains("empty token"))
+                .hasSize(2)
+                .allMatch(caption ->
+                        caption.detail().startsWith("An empty token comes from a node that is no candidate."));
+    }
+
+    @Test
     void shouldCaptionEachStepWithItsNodesAndIds() {
         elect(RING, 2);
         assertThat(headlines(steps(AMBER)))

@@ -171,9 +171,10 @@ final class ElectionChecks {
         });
     }
 
-    /** A failure's time runs from the leader's last message, which precedes the failure by at most a heartbeat. */
-    private void checkDuration(String figure, Cause cause, Term term, long formerMs) {
+    /** A failure's time runs from the first suspicion, which does not precede the trouble. */
+    private void checkDuration(String told, Cause cause, Term term, long formerMs) {
         Uid former = term.former();
+        String figure = told.replace("at least ", "");
         double number = Double.parseDouble(figure.substring(0, figure.indexOf(' ')));
         long roundingMs = figure.endsWith(" ms") ? 0 : 50;
         long shownMs = Math.round(figure.endsWith(" ms") ? number : number * 1_000);
