@@ -171,6 +171,13 @@ class DesktopArchitectureTest {
         noClasses().should().callMethodWhere(target(nameMatching("showAndWait|enterNestedEventLoop"))).check(WINDOW);
     }
 
+    /** A chooser waits for the user, so it must go through {@code Desk.choose}, which keeps it out of the pump's ticks. */
+    @Test
+    void shouldOpenFileChoosersInOnePlace() {
+        noClasses().that().doNotHaveSimpleName("SystemChooser").should()
+            .callMethodWhere(target(nameMatching("show(Open|OpenMultiple|Save|Print|PageSetup)?Dialog"))).check(WINDOW);
+    }
+
     @Test
     void shouldLeaveTheLauncherOutsideTheToolkitsClasses() {
         classes().that().haveSimpleName("GavelDesktop").should().notBeAssignableTo(javafx.application.Application.class).check(WINDOW);

@@ -4,6 +4,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import javafx.application.Platform;
@@ -44,6 +46,7 @@ import org.gavel.desktop.shell.bars.TopBar;
 import org.gavel.desktop.shell.help.HelpSheet;
 import org.gavel.desktop.ui.AppIcon;
 import org.gavel.desktop.ui.Feeds;
+import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlays;
 import org.gavel.desktop.ui.ReadingOrder;
@@ -87,6 +90,7 @@ public class MainWindow extends ScreenHost implements Keys.Window {
     private Pane toastsHome;
     private PhoneWatcher phoneWatcher;
     private Runnable afterTick = () -> { };
+    private BiFunction<FileChoice, Window, Optional<Path>> chooser = SystemChooser::show;
     private boolean closed;
 
     /**
@@ -386,6 +390,16 @@ public class MainWindow extends ScreenHost implements Keys.Window {
     @Override
     public Overlays overlays() {
         return overlays;
+    }
+
+    @Override
+    public void choose(FileChoice choice, Consumer<Optional<Path>> answer) {
+        pump.runBetweenTicks(() -> answer.accept(chooser.apply(choice, stage)));
+    }
+
+    /** Replaces the system's file chooser, which a window without a display does not have. */
+    public void useChooser(BiFunction<FileChoice, Window, Optional<Path>> other) {
+        chooser = other;
     }
 
     @Override

@@ -40,6 +40,8 @@ public final class Pump implements Executor, AutoCloseable {
     private volatile ClusterFeed feed;
     private ClusterFeed modelled;
     private ClusterModel model;
+    /** Only the FX thread uses it. */
+    private boolean handingOver;
 
     /**
      * @param fx        runs on the FX thread
@@ -81,6 +83,15 @@ public final class Pump implements Executor, AutoCloseable {
         }
     }
 
+    /** Runs something that waits for a person: at once, or after the tick that is being handed over, which would otherwise be the last until then. */
+    void runBetweenTicks(Runnable waiting) {
+        if (handingOver) {
+            fx.execute(() -> runBetweenTicks(waiting));
+        } else {
+            waiting.run();
+        }
+    }
+
     @Override
     public void close() {
         closed = true;
@@ -112,12 +123,14 @@ public final class Pump implements Executor, AutoCloseable {
     }
 
     private void handOver(Tick tick) {
+        handingOver = true;
         try {
             List<Runnable> ready = new ArrayList<>();
             tasks.drainTo(ready);
             ready.forEach(Runnable::run);
             show.accept(tick);
         } finally {
+            handingOver = false;
             underWay.set(false);
         }
     }

@@ -1,7 +1,10 @@
 package org.gavel.desktop.shell;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
@@ -26,6 +29,7 @@ import org.gavel.desktop.shell.bars.ReplayBar;
 import org.gavel.desktop.shell.bars.TopBar;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Feeds;
+import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlays;
 import org.gavel.desktop.ui.Rewind;
@@ -192,6 +196,11 @@ final class RewindScreens extends ScreenHost {
     @Override
     public Overlays overlays() {
         return live.overlays();
+    }
+
+    @Override
+    public void choose(FileChoice choice, Consumer<Optional<Path>> answer) {
+        live.choose(choice, answer);
     }
 
     @Override

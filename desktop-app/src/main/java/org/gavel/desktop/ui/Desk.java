@@ -1,16 +1,15 @@
 package org.gavel.desktop.ui;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
-import javafx.stage.FileChooser;
 import javafx.stage.Window;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.ClusterFeed;
@@ -147,25 +146,12 @@ public interface Desk {
     /** Shows dialogs inside the window. */
     Overlays overlays();
 
-    /**
-     * Asks where to save a file, and returns nothing if the user cancels.
-     *
-     * @param name the suggested file name
-     */
-    default Optional<Path> chooseFileToSave(String title, String name, FileChooser.ExtensionFilter... filters) {
-        FileChooser chooser = new FileChooser();
-        chooser.setTitle(title);
-        chooser.setInitialFileName(name);
-        chooser.getExtensionFilters().setAll(filters);
-        return Optional.ofNullable(chooser.showSaveDialog(window())).map(File::toPath);
-    }
+    /** Asks for a file or a folder. The answer may come after this call has returned, and is empty if the user cancels. */
+    void choose(FileChoice choice, Consumer<Optional<Path>> answer);
 
-    /** Asks which file to open, and returns nothing if the user cancels. */
-    default Optional<Path> chooseFileToOpen(String title, FileChooser.ExtensionFilter... filters) {
-        FileChooser chooser = new FileChooser();
-        chooser.setTitle(title);
-        chooser.getExtensionFilters().setAll(filters);
-        return Optional.ofNullable(chooser.showOpenDialog(window())).map(File::toPath);
+    /** Asks the same way, and does nothing if the user cancels. */
+    default void withFile(FileChoice choice, Consumer<Path> then) {
+        choose(choice, answer -> answer.ifPresent(then));
     }
 
     /** Opens a saved page in the user's browser. */
@@ -173,6 +159,6 @@ public interface Desk {
         Browser.open(this, page);
     }
 
-    /** Owner of file choosers. */
+    /** The main window. */
     Window window();
 }

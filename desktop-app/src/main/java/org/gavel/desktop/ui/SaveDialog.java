@@ -35,15 +35,18 @@ public final class SaveDialog {
             String failure,
             Supplier<Writing> content,
             FileChooser.ExtensionFilter... filters) {
-        Optional<Path> file = desk.chooseFileToSave(title, name, filters);
-        if (file.isPresent()) {
-            try {
-                return save(desk, file.get(), failure, content.get());
-            } catch (RuntimeException | OutOfMemoryError e) {
-                desk.notify(Notice.failure(failure, e));
+        CompletableFuture<Optional<Path>> chosen = new CompletableFuture<>();
+        desk.choose(FileChoice.toSave(title, name, filters), chosen::complete);
+        return chosen.thenCompose(file -> {
+            if (file.isPresent()) {
+                try {
+                    return save(desk, file.get(), failure, content.get());
+                } catch (RuntimeException | OutOfMemoryError e) {
+                    desk.notify(Notice.failure(failure, e));
+                }
             }
-        }
-        return CompletableFuture.completedFuture(false);
+            return CompletableFuture.completedFuture(false);
+        });
     }
 
     /** Writes the file in the background, and shows the outcome. The result says whether it was written. */

@@ -21,7 +21,6 @@ import java.util.zip.InflaterInputStream;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
-import javafx.stage.FileChooser;
 import javafx.stage.Stage;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.FeedSettings;
@@ -31,6 +30,7 @@ import org.gavel.desktop.model.replay.Recorder;
 import org.gavel.desktop.screens.ledger.LedgerFiles;
 import org.gavel.desktop.testing.BusyLab;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.NotesPart;
 import org.gavel.desktop.ui.Notice;
@@ -81,9 +81,8 @@ final class EveryExport {
                         false,
                         AppClock.SYSTEM) {
                     @Override
-                    public Optional<Path> chooseFileToSave(
-                            String title, String name, FileChooser.ExtensionFilter... filters) {
-                        return Optional.of(chosen);
+                    public void choose(FileChoice choice, Consumer<Optional<Path>> answer) {
+                        answer.accept(Optional.of(chosen));
                     }
 
                     @Override

@@ -25,7 +25,7 @@ class NotesExportTest {
         try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3))) {
             TestWindow.await("the ring", () -> window.window().view().get().alive() == 3);
             Desk desk = FakeDesk.proxy(Desk.class, (proxy, method, arguments) -> switch (method.getName()) {
-                case "chooseFileToSave" -> Optional.of(folder.resolve("notes.png"));
+                case "choose" -> FakeDesk.answer(arguments[1], Optional.of(folder.resolve("notes.png")));
                 case "notify" -> shown.add((Notice) arguments[0]);
                 case "withdraw" -> shown.remove(arguments[0]);
                 default -> method.invoke(window.window(), arguments);

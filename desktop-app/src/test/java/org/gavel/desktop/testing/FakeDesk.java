@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import javafx.application.Platform;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
@@ -16,6 +17,7 @@ import javafx.scene.layout.StackPane;
 import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Feeds;
+import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlays;
 import org.gavel.node.client.AuctionHouse;
@@ -64,9 +66,16 @@ public final class FakeDesk {
             case "ui" -> (Executor) Platform::runLater;
             case "feeds" -> namedUser();
             case "notify" -> notices.add((Notice) arguments[0]);
-            case "chooseFileToSave" -> folder.map(path -> path.resolve((String) arguments[1]));
+            case "choose" -> answer(arguments[1], folder.map(path -> path.resolve(((FileChoice) arguments[0]).name())));
             default -> InvocationHandler.invokeDefault(proxy, method, arguments);
         });
+    }
+
+    /** Answers a proxy's call of {@link Desk#choose}, whose second argument is given. */
+    @SuppressWarnings("unchecked")
+    public static Void answer(Object receiver, Optional<Path> file) {
+        ((Consumer<Optional<Path>>) receiver).accept(file);
+        return null;
     }
 
     private static Feeds namedUser() {

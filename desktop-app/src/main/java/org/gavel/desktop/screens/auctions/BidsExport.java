@@ -15,6 +15,7 @@ import org.gavel.desktop.screens.sale.HistoryRows;
 import org.gavel.desktop.screens.sale.OlderBids;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.SaveDialog;
 import org.gavel.node.client.AuctionHouse;
@@ -31,12 +32,13 @@ final class BidsExport {
     private BidsExport() {}
 
     static void ask(Desk desk, BoardModel model) {
-        desk.chooseFileToSave(
+        desk.withFile(
+                FileChoice.toSave(
                         "Export the bids of all auctions",
                         "bids-" + desk.clock().today() + ".csv",
                         new FileChooser.ExtensionFilter("CSV (this computer's regional format)", "*.csv"),
-                        new FileChooser.ExtensionFilter("All files", "*"))
-                .ifPresent(file -> export(desk, model, file));
+                        new FileChooser.ExtensionFilter("All files", "*")),
+                file -> export(desk, model, file));
     }
 
     private static void export(Desk desk, BoardModel model, Path file) {

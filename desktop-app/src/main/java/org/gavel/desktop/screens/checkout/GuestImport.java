@@ -1,6 +1,5 @@
 package org.gavel.desktop.screens.checkout;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +14,7 @@ import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
@@ -67,16 +67,12 @@ final class GuestImport {
     }
 
     void choose() {
-        FileChooser chooser = new FileChooser();
-        chooser.setTitle("Choose the guest list, with a column of names");
-        chooser.getExtensionFilters()
-                .setAll(
+        desk.withFile(
+                FileChoice.toOpen(
+                        "Choose the guest list, with a column of names",
                         new FileChooser.ExtensionFilter("Guest lists", "*.xlsx", "*.ods", "*.csv", "*.tsv", "*.txt"),
-                        new FileChooser.ExtensionFilter("All files", "*"));
-        File file = chooser.showOpenDialog(desk.window());
-        if (file != null) {
-            open(file.toPath(), null, Map.of());
-        }
+                        new FileChooser.ExtensionFilter("All files", "*")),
+                file -> open(file, null, Map.of()));
     }
 
     /** Reads the file off the FX thread and shows the preview. */

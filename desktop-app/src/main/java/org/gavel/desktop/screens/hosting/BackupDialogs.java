@@ -2,12 +2,10 @@ package org.gavel.desktop.screens.hosting;
 
 import static org.gavel.desktop.screens.hosting.HostingDialogs.GAP_PX;
 
-import java.io.File;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -22,6 +20,7 @@ import javafx.stage.FileChooser;
 import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
@@ -71,7 +70,7 @@ public final class BackupDialogs {
                 GAP_PX,
                 Labels.wrapping("A backup has the sales, bids, guests, bills and photos. Bidding continues while it"
                         + " is saved. Keep it away from this computer, for example on a memory stick."));
-        TextField file = fileField(form, SAVE, () -> desk.chooseFileToSave("Save a backup", name, filter()));
+        TextField file = fileField(form, SAVE, FileChoice.toSave("Save a backup", name, filter()));
         file.setText(SystemText.name(SystemText.path(SystemText.home()).resolve(name)));
         form.getChildren().add(reminder(event.passphrase()));
         new TaskDialog<>(
@@ -148,7 +147,10 @@ public final class BackupDialogs {
                 Labels.wrapping(
                         "The event continues on this computer as it was when the backup was saved, with its"
                                 + " open sales in a break. Its other computers must join it again. The original stays as it is."));
-        TextField file = fileField(form, OPEN, this::chooseFileToOpen);
+        TextField file = fileField(
+                form,
+                OPEN,
+                FileChoice.toOpen("Open a backup", filter(), new FileChooser.ExtensionFilter("All files", "*")));
         TextField words = HostingDialogs.field(form, OPEN + "-words", "The event's five words", "");
         TextField name = HostingDialogs.field(
                 form, OPEN + "-name", "Your name", desk.settings().name());
@@ -169,25 +171,18 @@ public final class BackupDialogs {
                         .withAction("Open", () -> showRestored(restored))));
     }
 
-    private Optional<Path> chooseFileToOpen() {
-        FileChooser chooser = new FileChooser();
-        chooser.setTitle("Open a backup");
-        chooser.getExtensionFilters().setAll(filter(), new FileChooser.ExtensionFilter("All files", "*"));
-        return Optional.ofNullable(chooser.showOpenDialog(desk.window())).map(File::toPath);
-    }
-
     private static FileChooser.ExtensionFilter filter() {
         return new FileChooser.ExtensionFilter("Gavel backups", "*" + EXTENSION);
     }
 
-    private static TextField fileField(VBox form, String dialog, Supplier<Optional<Path>> chooser) {
+    private TextField fileField(VBox form, String dialog, FileChoice choice) {
         TextField field = new TextField();
         field.setId(dialog + "-file");
         HBox.setHgrow(field, Priority.ALWAYS);
         Button choose = new Button("Choose…");
         choose.setId(dialog + "-choose");
         choose.setMinWidth(Region.USE_PREF_SIZE);
-        choose.setOnAction(event -> chooser.get().map(SystemText::name).ifPresent(field::setText));
+        choose.setOnAction(event -> desk.withFile(choice, file -> field.setText(SystemText.name(file))));
         Label caption = Labels.of("File", "caption");
         caption.setLabelFor(field);
         form.getChildren().add(new VBox(GAP_PX / 3, caption, new HBox(GAP_PX / 2, field, choose)));

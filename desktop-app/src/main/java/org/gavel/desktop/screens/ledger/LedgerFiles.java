@@ -14,6 +14,7 @@ import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.model.event.SavedResults;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
+import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.SaveDialog;
 import org.gavel.node.catalogue.results.BidsSheet;
@@ -260,7 +261,7 @@ public final class LedgerFiles {
     }
 
     private void choose(String title, String name, Consumer<Path> then, ExtensionFilter... filters) {
-        desk.chooseFileToSave(title, name, filters).ifPresent(file -> confirmReplacing(file, () -> then.accept(file)));
+        desk.withFile(FileChoice.toSave(title, name, filters), file -> confirmReplacing(file, () -> then.accept(file)));
     }
 
     private void confirmReplacing(Path file, Runnable write) {

@@ -1,6 +1,5 @@
 package org.gavel.desktop.screens.overview;
 
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -10,7 +9,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
-import javafx.stage.DirectoryChooser;
 import org.gavel.desktop.model.event.BiddingState;
 import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.screens.hosting.BiddingStart;
@@ -19,6 +17,7 @@ import org.gavel.desktop.screens.ledger.LedgerFiles;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.screens.phones.PhoneDialogs;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
@@ -93,12 +92,9 @@ final class OverviewActions {
             return;
         }
         withSale(sale -> {
-            DirectoryChooser chooser = new DirectoryChooser();
-            chooser.setTitle("Choose the folder of photos (12.jpg is shown for lot 12)");
-            File folder = chooser.showDialog(desk.window());
-            if (folder != null) {
-                sales.addPictures(sale.id(), List.of(folder.toPath()));
-            }
+            desk.withFile(
+                    FileChoice.ofFolder("Choose the folder of photos (12.jpg is shown for lot 12)"),
+                    folder -> sales.addPictures(sale.id(), List.of(folder)));
         });
     }
 

@@ -9,6 +9,7 @@ import javafx.scene.input.DragEvent;
 import javafx.scene.input.TransferMode;
 import javafx.stage.FileChooser;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.FileChoice;
 
 /** Lets the user choose or drop the file of a lot list. */
 public final class ListReader {
@@ -16,16 +17,12 @@ public final class ListReader {
 
     /** @param then receives the chosen file */
     static void choose(Desk desk, Consumer<Path> then) {
-        FileChooser chooser = new FileChooser();
-        chooser.setTitle("Choose the lot list");
-        chooser.getExtensionFilters()
-                .setAll(
+        desk.withFile(
+                FileChoice.toOpen(
+                        "Choose the lot list",
                         new FileChooser.ExtensionFilter("Lot lists", "*.xlsx", "*.ods", "*.csv", "*.tsv", "*.txt"),
-                        new FileChooser.ExtensionFilter("All files", "*"));
-        File file = chooser.showOpenDialog(desk.window());
-        if (file != null) {
-            then.accept(file.toPath());
-        }
+                        new FileChooser.ExtensionFilter("All files", "*")),
+                then);
     }
 
     /** Treats a file that is dropped on the target as a lot list. */

@@ -13,6 +13,7 @@ import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.screens.bidform.PublishedPhotos;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.node.catalogue.pictures.PictureException;
@@ -57,12 +58,13 @@ final class LotPhotoField extends VBox {
     }
 
     private void choose() {
-        desk.chooseFileToOpen(
+        desk.withFile(
+                FileChoice.toOpen(
                         "Choose the lot's photo",
                         new FileChooser.ExtensionFilter(
                                 "Photos", "*.jpg", "*.jpeg", "*.png", "*.gif", "*.bmp", "*.JPG", "*.JPEG", "*.PNG"),
-                        new FileChooser.ExtensionFilter("All files", "*"))
-                .ifPresent(file -> show(new Photo.Local(file)));
+                        new FileChooser.ExtensionFilter("All files", "*")),
+                file -> show(new Photo.Local(file)));
     }
 
     private void show(Photo photo) {

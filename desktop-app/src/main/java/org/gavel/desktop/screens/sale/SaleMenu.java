@@ -1,6 +1,5 @@
 package org.gavel.desktop.screens.sale;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -10,9 +9,9 @@ import java.util.function.Supplier;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
-import javafx.stage.DirectoryChooser;
 import org.gavel.desktop.screens.phones.PhoneDialogs;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.protocol.auction.SaleWay;
 
@@ -86,12 +85,9 @@ final class SaleMenu extends MenuButton {
     }
 
     private void pictures() {
-        DirectoryChooser chooser = new DirectoryChooser();
-        chooser.setTitle("Choose the picture folder (12.jpg is shown for lot 12)");
-        File folder = chooser.showDialog(desk.window());
-        if (folder != null) {
-            new PictureLoader(desk, pictures, sale.get()).load(List.of(folder.toPath()));
-        }
+        desk.withFile(
+                FileChoice.ofFolder("Choose the picture folder (12.jpg is shown for lot 12)"),
+                folder -> new PictureLoader(desk, pictures, sale.get()).load(List.of(folder)));
     }
 
     /** Updates the running sale from a lot list that was chosen or dropped. */

@@ -1,14 +1,13 @@
 package org.gavel.desktop.screens.timeline;
 
-import java.io.File;
 import java.util.List;
 import java.util.stream.Stream;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
-import javafx.stage.FileChooser;
 import org.gavel.desktop.model.replay.Recorder;
 import org.gavel.desktop.model.replay.ReplayFeed;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.NotesMenu;
 import org.gavel.desktop.ui.Notice;
@@ -65,11 +64,7 @@ final class TimelineFiles {
     }
 
     static void openRecording(Desk desk) {
-        FileChooser chooser = new FileChooser();
-        chooser.setTitle("Open a recording");
-        File file = chooser.showOpenDialog(desk.window());
-        if (file != null) {
-            desk.feeds().show(() -> ReplayFeed.open(file.toPath(), desk.clock()));
-        }
+        desk.withFile(FileChoice.toOpen("Open a recording"), file -> desk.feeds()
+                .show(() -> ReplayFeed.open(file, desk.clock())));
     }
 }
