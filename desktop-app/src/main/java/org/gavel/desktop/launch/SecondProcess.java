@@ -19,7 +19,7 @@ import org.gavel.protocol.web.Computer;
 /**
  * Restarts the program in a second JVM and waits for it, because a jar cannot set JVM options but a command line can.
  *
- * <p>The second process has a memory limit ({@link JvmFlags#WINDOW}) and runs from a copy of the jar: a
+ * <p>The second process has a memory limit ({@link JvmFlags#window}) and runs from a copy of the jar: a
  * {@link CachedCopy} with its {@link ClassArchives} if possible, and otherwise a temporary {@link PrivateCopy}. When
  * either process exits, for whatever reason, so does the other.
  */
@@ -122,7 +122,11 @@ public final class SecondProcess {
         // Standard input stays a pipe that is never written to. When it closes, the second process knows that this one
         // has exited, even if this one is still a zombie.
         ProcessBuilder second = prepare(
-                        launcher, JvmFlags.given(), Runtime.version().feature(), arguments)
+                        launcher,
+                        JvmFlags.given(),
+                        Runtime.version().feature(),
+                        Runtime.getRuntime().maxMemory(),
+                        arguments)
                 .redirectOutput(Redirect.INHERIT)
                 .redirectError(Redirect.INHERIT);
         second.environment().putIfAbsent(ARENAS, "2");
@@ -138,13 +142,16 @@ public final class SecondProcess {
      *
      * @param given this process's options, which are passed on except for agents and debuggers
      * @param java the Java version
+     * @param heapBytes the limit that Java has chosen for this process's heap, from the machine's memory
      */
-    static ProcessBuilder prepare(JvmLauncher launcher, List<String> given, int java, List<String> arguments) {
+    static ProcessBuilder prepare(
+            JvmLauncher launcher, List<String> given, int java, long heapBytes, List<String> arguments) {
         List<String> flags = new ArrayList<>(given);
         flags.removeIf(flag -> flag.startsWith("-agent") || flag.startsWith("-javaagent"));
         flags.addAll(java >= WARNS_SINCE ? PERMISSIONS : List.of());
         flags.addAll(launcher.flags());
-        return launcher.withFlags(flags).process(JvmFlags.limitsHeap(given) ? List.of() : JvmFlags.WINDOW, arguments);
+        return launcher.withFlags(flags)
+                .process(JvmFlags.limitsHeap(given) ? List.of() : JvmFlags.window(heapBytes), arguments);
     }
 
     /** Returns the program that the user started. Unlike the copy that runs now, it outlasts the app. */

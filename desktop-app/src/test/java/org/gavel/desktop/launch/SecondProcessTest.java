@@ -9,7 +9,11 @@ import org.junit.jupiter.api.Test;
 
 class SecondProcessTest {
     private static List<String> flags(List<String> given, int java) {
-        List<String> command = SecondProcess.prepare(JvmLauncher.of("gavel.jar"), given, java, List.of())
+        return flags(given, java, 0);
+    }
+
+    private static List<String> flags(List<String> given, int java, long heapBytes) {
+        List<String> command = SecondProcess.prepare(JvmLauncher.of("gavel.jar"), given, java, heapBytes, List.of())
                 .command();
         return command.subList(1, command.indexOf("-cp"));
     }
@@ -17,9 +21,16 @@ class SecondProcessTest {
     @Test
     void shouldLimitTheHeapUnlessTheUserHas() {
         assertThat(flags(List.of("-Dx=y"), 17))
-                .containsSubsequence("-Dx=y", JvmFlags.WINDOW.get(0))
-                .containsAll(JvmFlags.WINDOW);
+                .containsSubsequence("-Dx=y", JvmFlags.window(0).get(0))
+                .containsAll(JvmFlags.window(0));
         assertThat(flags(List.of("-Xmx1g"), 17)).contains("-Xmx1g").doesNotContain("-Xmx208m");
+    }
+
+    @Test
+    void shouldLetTheHeapLimitFollowTheMachine() {
+        assertThat(flags(List.of(), 17, 128L << 20)).contains("-Xms72m", "-Xmx208m");
+        assertThat(flags(List.of(), 17, 512L << 20)).contains("-Xms72m", "-Xmx512m");
+        assertThat(flags(List.of(), 17, 8_192L << 20)).contains("-Xms72m", "-Xmx1024m");
     }
 
     @Test

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Runs {@link EveryExport} under the app's own heap limit. The files stay in target/exports, to be looked at. */
+/** Runs {@link EveryExport} under the app's lowest heap limit. The files stay in target/exports, to be looked at. */
 @Tag("release")
 class ExportMemoryTest {
     @Test
@@ -22,7 +22,7 @@ class ExportMemoryTest {
     void shouldExportEverythingAfterALongLab() throws IOException, InterruptedException {
         Path folder = Files.createDirectories(Path.of("target", "exports"));
         Process process = OwnProcess.drawingIntoMemory(
-                        JvmFlags.WINDOW,
+                        JvmFlags.window(0),
                         EveryExport.class,
                         List.of(folder.toString(), System.getProperty("gavel.minutes", "90")))
                 .redirectErrorStream(true)

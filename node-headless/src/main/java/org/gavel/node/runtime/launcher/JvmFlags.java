@@ -56,20 +56,11 @@ public final class JvmFlags {
             "-XX:MetaspaceSize=96m",
             NO_COUNTERS);
 
-    /**
-     * For the desktop app, where a ring of 100 nodes uses up to 179 MB of heap. The initial sizes spare the start a
-     * full collection, and the optimising compiler would take a third of its processor time.
-     */
-    public static final List<String> WINDOW = List.of(
-            "-Xms72m",
-            "-Xmx208m",
-            "-XX:MaxNewSize=40m",
-            "-XX:+UseSerialGC",
-            "-XX:MinHeapFreeRatio=20",
-            "-XX:MaxHeapFreeRatio=40",
-            "-XX:MetaspaceSize=96m",
-            "-XX:TieredStopAtLevel=1",
-            NO_COUNTERS);
+    /** A ring of 100 nodes uses up to 179 MB of the desktop app's heap. */
+    private static final long WINDOW_HEAP_MB_MIN = 208;
+
+    /** Software rendering keeps its pictures in the heap. This is enough for a screen of 3840 by 2160 pixels. */
+    private static final long WINDOW_HEAP_MB_MAX = 1_024;
 
     /** For a node whose jar nobody replaces, so that it need not read the jar into memory first. */
     public static final String PRIVATE_JAR = "-D" + ProgramInMemory.PRIVATE_JAR + "=true";
@@ -84,6 +75,27 @@ public final class JvmFlags {
     private static final List<String> CHOICES = List.of("-XX:\\+Use\\w+GC", "-XX:TieredStopAtLevel=.*");
 
     private JvmFlags() {}
+
+    /**
+     * Returns the options of the desktop app. Its heap grows only with its live data, which depends on the size of the
+     * window, so the limit costs no memory. The initial sizes spare the start a full collection, and the optimising
+     * compiler would take a third of its processor time.
+     *
+     * @param affordableBytes the heap that the machine can spare, such as Java's default of a quarter of its memory
+     */
+    public static List<String> window(long affordableBytes) {
+        long limitMb = Math.max(WINDOW_HEAP_MB_MIN, Math.min(WINDOW_HEAP_MB_MAX, affordableBytes >> 20));
+        return List.of(
+                "-Xms72m",
+                "-Xmx" + limitMb + "m",
+                "-XX:MaxNewSize=40m",
+                "-XX:+UseSerialGC",
+                "-XX:MinHeapFreeRatio=20",
+                "-XX:MaxHeapFreeRatio=40",
+                "-XX:MetaspaceSize=96m",
+                "-XX:TieredStopAtLevel=1",
+                NO_COUNTERS);
+    }
 
     /** Returns the options of this JVM, from its command line and its environment. */
     public static List<String> given() {

@@ -83,7 +83,8 @@ class JvmLauncherTest {
 
     @Test
     void shouldAllowNativeAccessWithoutTheJarsManifest() {
-        for (List<String> kind : List.of(JvmFlags.NODE, JvmFlags.EVENT_SERVICE, JvmFlags.WINDOW, List.<String>of())) {
+        for (List<String> kind :
+                List.of(JvmFlags.NODE, JvmFlags.EVENT_SERVICE, JvmFlags.window(0), List.<String>of())) {
             assertThat(JvmLauncher.current().process(kind, List.of()).command())
                     .containsSubsequence("--enable-native-access=ALL-UNNAMED", "-cp");
         }
