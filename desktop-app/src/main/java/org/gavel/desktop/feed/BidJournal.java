@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.gavel.node.client.ConfinedClient;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.NoAnswerException;
 
 /** Remembers the bids that the app sends and their answers. It may be called from any thread. */
 final class BidJournal {
@@ -68,7 +70,9 @@ final class BidJournal {
         // A dependent future would wrap the failure, and callers look at its type.
         CompletableFuture<BidResult> entered = new CompletableFuture<>();
         send.get().whenComplete((answer, failure) -> {
-            finish(bids, place, answer);
+            lateAnswer(failure)
+                    .orElseGet(() -> CompletableFuture.completedFuture(answer))
+                    .whenComplete((last, givenUp) -> finish(bids, place, last));
             if (failure == null) {
                 entered.complete(answer);
             } else {
@@ -76,6 +80,11 @@ final class BidJournal {
             }
         });
         return entered;
+    }
+
+    /** The client keeps sending a bid after its timeout, so the bid's wait goes on. */
+    private static Optional<CompletableFuture<BidResult>> lateAnswer(Throwable failure) {
+        return failure instanceof NoAnswerException timeout ? timeout.lateAnswer() : Optional.empty();
     }
 
     private synchronized void finish(List<SentBid> bids, int place, BidResult answer) {

@@ -3,9 +3,12 @@ package org.gavel.desktop.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.gavel.node.verification.mutation.BrokenRule;
+import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.faults.FaultPlans;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.InjectedFault;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,6 +40,32 @@ class AuctionCheckTest {
                     .contains("lamp-1 failed the check")
                     .containsPattern("FAILED The bid of \\S*200\\S* was accepted as entry \\d+, but the log of")
                     .doesNotContain("once and in order");
+        }
+    }
+
+    @Test
+    void shouldCountTheWholeWaitOfABidThatIsAnsweredAfterItsTimeout() {
+        try (CheckedAuction auction = new CheckedAuction()) {
+            auction.start(600_000);
+            auction.await(auction.bid(9_000));
+            List<Uid> followers =
+                    auction.living(Role.FOLLOWER).stream().map(NodeView::uid).toList();
+            auction.await(auction.feed
+                    .nodes()
+                    .inject(FaultPlans.each(followers, InjectedFault.of(InjectedFault.Kind.ISOLATE, 60_000))));
+            auction.pass(100);
+            CompletableFuture<BidResult> tooLow = auction.bid(8_000);
+            auction.pass(40_000);
+            assertThat(tooLow).isCompletedExceptionally();
+            assertThat(String.join("\n", auction.check()))
+                    .containsPattern("longest wait was 4\\d\\.\\d s, without an answer");
+
+            auction.await(auction.feed.nodes().healAll());
+            auction.pass(30_000);
+
+            assertThat(String.join("\n", auction.check()))
+                    .containsPattern("sent 2 bids. The longest wait was [4-7]\\d\\.\\d s\\.")
+                    .doesNotContain("without an answer");
         }
     }
 

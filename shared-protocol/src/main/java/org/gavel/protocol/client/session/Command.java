@@ -38,6 +38,8 @@ public final class Command<T> {
     long deadlineMs = Long.MAX_VALUE;
     /** It left for an active at least once: if no answer comes, nobody here knows whether it took effect. */
     boolean everSent;
+    /** Null until the caller has been told that no answer came in time. */
+    private CompletableFuture<BidResult> lateAnswer;
 
     private Command(byte[] body, boolean join, boolean leave, BidKind kind, long amountCents, Result<T> result) {
         this.body = body;
@@ -80,6 +82,10 @@ public final class Command<T> {
     }
 
     public void answer(long seq, Outcome outcome) {
+        if (lateAnswer != null) {
+            lateAnswer.complete(new BidResult(seq, outcome.asAnswerTo(body)));
+            return;
+        }
         T told;
         try {
             told = result.of(seq, outcome.asAnswerTo(body));
@@ -106,7 +112,13 @@ public final class Command<T> {
         }
     }
 
+    /** Tells the caller that no answer came in time. The command stays under way. */
+    void timeOut(String sentence) {
+        lateAnswer = join || leave ? null : new CompletableFuture<>();
+        future.completeExceptionally(new NoAnswerException(sentence, lateAnswer));
+    }
+
     void fail(ClientException failure) {
-        future.completeExceptionally(failure);
+        (lateAnswer == null ? future : lateAnswer).completeExceptionally(failure);
     }
 }

@@ -132,14 +132,14 @@ final class SessionCommands {
     }
 
     private void onSweep() {
-        window.overdue(
-                context.host().nowMs(),
-                command -> command.fail(
-                        calls.hasHeard()
-                                ? new NoAnswerException("no answer from the auction within "
-                                        + context.settings().timeoutMs()
-                                        + " ms; the command is still pending and may yet take effect")
-                                : calls.noCluster()));
+        window.overdue(context.host().nowMs(), command -> {
+            if (calls.hasHeard()) {
+                command.timeOut("no answer from the auction within "
+                        + context.settings().timeoutMs() + " ms; the command is still pending and may yet take effect");
+            } else {
+                command.fail(calls.noCluster());
+            }
+        });
         if (!window.isEmpty()) {
             timers.set(Timer.SWEEP, SWEEP_MS);
         }
