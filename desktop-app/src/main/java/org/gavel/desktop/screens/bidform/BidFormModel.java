@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.gavel.node.client.prompts.BidConfirmation;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.text.Money;
 
 /**
@@ -62,6 +63,9 @@ public final class BidFormModel {
 
     private long nowMs;
     private long minimumWhenTyped = -1;
+    /** The minimum bid that the rejection of a bid that was too low quotes, or -1. */
+    private long quotedCents = -1;
+
     private BidStanding standing = BidStanding.NONE;
 
     /** Sets the name of the item. An auction may be known before the catalogue entry that gives its title. */
@@ -74,6 +78,7 @@ public final class BidFormModel {
         statusText = status;
         confirmation = null;
         reminder = "";
+        quotedCents = -1;
     }
 
     /** Says how to send the offer, until it is changed or sent. It never hides an error or an outcome. */
@@ -376,7 +381,17 @@ public final class BidFormModel {
                             + (result.reason() == null
                                     ? "no reason given"
                                     : result.outcome().why().sentence(standing.money()::format)));
+            noteQuote(result.outcome());
         }
+    }
+
+    /**
+     * Notes the auction's answer to the offer that was rejected last, whose reason may quote a price that will not
+     * last.
+     */
+    private void noteQuote(Outcome rejection) {
+        boolean tooLow = offer.kind() != BidKind.BUY_NOW && offer.cents() < rejection.minimumCents();
+        quotedCents = tooLow ? rejection.minimumCents() : -1;
     }
 
     /** Records that the bid was not sent, or that the receiving node refused it. */
@@ -467,9 +482,8 @@ public final class BidFormModel {
             return !isOpen() ? standing.closedWhy() : waiting.isEmpty() ? statusText + "." : waiting;
         }
         if (!statusText.isEmpty()) {
-            return waiting.isEmpty() || !isOpen()
-                    ? statusText
-                    : statusText + (statusText.endsWith(".") ? " " : ". ") + waiting;
+            String outcome = outcome();
+            return waiting.isEmpty() || !isOpen() ? outcome : outcome + (outcome.endsWith(".") ? " " : ". ") + waiting;
         }
         if (!isOpen()) {
             return standing.closedWhy();
@@ -479,6 +493,15 @@ public final class BidFormModel {
             return complaint;
         }
         return waiting.isEmpty() ? withCost(hint()) : waiting;
+    }
+
+    /** Replaces a rejection once the price that it quotes is out of date. */
+    private String outcome() {
+        if (quotedCents < 0 || isOpen() && standing.minimumCents() <= quotedCents) {
+            return statusText;
+        }
+        return "Your " + offer.phrase(standing.money()) + " was too low. "
+                + (isOpen() ? "Min bid is now " + format(standing.minimumCents()) : standing.closedWhy());
     }
 
     private String withCost(String hint) {

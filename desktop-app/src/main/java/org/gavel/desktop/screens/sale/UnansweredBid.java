@@ -32,7 +32,10 @@ record UnansweredBid(String lot, long amountCents, long afterSeq, MoneyFormat mo
                 .orElse(null);
         if (own != null) {
             boolean accepted = own.outcome().isAccepted();
-            String reason = own.outcome().why().sentence(money::format);
+            // The answer is late, so the minimum bid that its reason quotes may have risen since.
+            String reason = amountCents < own.outcome().minimumCents()
+                    ? "it was too low by then"
+                    : own.outcome().why().sentence(money::format);
             return Optional.of(
                     new Resolution(accepted, bid + (accepted ? " was accepted" : " was rejected: " + reason)));
         }

@@ -52,6 +52,20 @@ class TicketModelTest {
     }
 
     @Test
+    void shouldNotQuoteAnOldPriceInARejection() {
+        ticket.type("125");
+        ticket.submit();
+        ticket.answered(result(41, "{\"type\":\"bid\",\"result\":\"rejected\",\"amountCents\":12500,\"priceCents\":12500,\"minimumCents\":13000,"
+            + "\"reason\":\"bid at least 130.00\"}"));
+        market(12_500, false);
+        assertThat(ticket.message()).isEqualTo("Bid rejected: bid at least 130.00");
+        market(30_000, false);
+        assertThat(ticket.message()).isEqualTo("Your bid of 125.00 was too low. Min bid is now 305.00");
+        closed("The auction has ended.");
+        assertThat(ticket.message()).isEqualTo("Your bid of 125.00 was too low. The auction has ended.");
+    }
+
+    @Test
     void shouldPartTheAnswerFromWhatItsAuctionWaitsFor() {
         ticket.type("125");
         ticket.submit();
