@@ -67,6 +67,7 @@ final class BoardEntry {
         }
         AuctionInbox.Mail mail = inbox.take();
         sale.update(mail.events(), mail.sale(), view.nowMs());
+        sale.reported(info, view.market().atMs());
         notice = mail.notice();
         if (mail.ended() && !sale.progress().isClosed()) {
             // The manager may not have known the auction yet, or the user may have left it from another program.

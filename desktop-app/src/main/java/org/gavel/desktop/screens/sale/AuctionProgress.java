@@ -32,6 +32,10 @@ public final class AuctionProgress {
         lastSeq = Math.max(lastSeq, seq);
     }
 
+    long endsAtMs() {
+        return endsAtMs;
+    }
+
     long lastSeq() {
         return lastSeq;
     }

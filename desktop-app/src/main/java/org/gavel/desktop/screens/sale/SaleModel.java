@@ -132,14 +132,28 @@ public final class SaleModel {
         for (AuctionEvent event : events) {
             progress.absorb(event, nowMs);
             if (event.kind() == EventKind.BID) {
-                arrivals.add(event.seq(), event.outcome(), nowMs);
+                arrivals.add(event.seq(), event.outcome(), event.timeMs(), nowMs);
                 hasBid |=
                         event.outcome().isAccepted() && (isUser(event.outcome().by()) || single && event.own());
             }
             update(event);
         }
+        if (!events.isEmpty()) {
+            arrivals.onClockRead(events.get(events.size() - 1).timeMs(), nowMs);
+        }
         if (now != null) {
             update(now, nowMs);
+        }
+    }
+
+    /** Reads a single auction's clock from the manager's report, unless a bid has moved its end since. */
+    public void reported(AuctionInfo report, long atMs) {
+        boolean comparable = single
+                && info != null
+                && report.endsInMs() > 0
+                && currentLot().lot().bids() == report.bids();
+        if (comparable && progress.endsAtMs() != Outcome.ABSENT) {
+            arrivals.onClockRead(progress.endsAtMs() - report.endsInMs(), atMs);
         }
     }
 
@@ -152,7 +166,7 @@ public final class SaleModel {
         }
         if (result.seq() > 0 && result.outcome().isBid()) {
             progress.advance(result.seq(), result.outcome());
-            arrivals.add(result.seq(), result.outcome(), nowMs);
+            arrivals.add(result.seq(), result.outcome(), Outcome.ABSENT, nowMs);
             hasBid |= result.accepted();
         }
         if (info != null && result.seq() > info.seq() && result.outcome().isBid()) {

@@ -125,8 +125,20 @@ class BoardModelTest {
             + "\",\"name\":\"mika\",\"amountCents\":5000,\"priceCents\":5000,\"leader\":\"" + Auctions.NOA + "\",\"leaderName\":\"noa\",\"minimumCents\":5500,\"bids\":1,"
             + "\"endsAtMs\":60000,\"reason\":\"bid at least 55.00\"}"));
         tick(2_000);
-        assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN)).containsExactly(new BidPanel.Bid(3, 2_000, "noa", false, "50.00"));
+        assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN)).containsExactly(new BidPanel.Bid(3, 1_900, "noa", false, "50.00"));
         assertThat(model.sale("lamp-1").bidderNames()).containsExactly("noa");
+    }
+
+    @Test
+    void shouldDateBidsThatArriveLateByTheAuctionsClock() {
+        tick(1_000);
+        listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 3, 5_000, Auctions.NOA, "noa", 5_000));
+        listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 12_000, Auctions.NOA, "noa", 6_000));
+        tick(41_000);
+        assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN)).extracting(BidPanel.Bid::atMs).containsExactly(41_000L, 34_000L);
+
+        model.tick(Auctions.view(42_000, Auctions.market(42_000, Auctions.info("lamp-1", "lamp", "running", 6_000, "noa", 4, 19_000))));
+        assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN)).extracting(BidPanel.Bid::atMs).containsExactly(13_000L, 6_000L);
     }
 
     @Test
