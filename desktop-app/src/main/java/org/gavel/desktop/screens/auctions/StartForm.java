@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.auctions;
 
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import javafx.fxml.FXML;
@@ -7,6 +8,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
+import javafx.scene.input.KeyCode;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.feed.AppClock;
@@ -86,6 +88,13 @@ public final class StartForm {
         start.setOnAction(event -> {
             if (model.isComplete() && !underWay) {
                 onStart.accept(model.request());
+            }
+        });
+        List.of(duration, startPrice, reserve).forEach(field -> field.setOnAction(event -> start.fire()));
+        mine.setOnKeyPressed(event -> {
+            if (event.getCode() == KeyCode.ENTER) {
+                event.consume();
+                start.fire();
             }
         });
         clear();

@@ -55,6 +55,19 @@ class StartFormTest extends AuctionsWindow {
         TestWindow.await("the form is gone", () -> !isThere(Ids.Auctions.START_FORM));
     }
 
+    @Test
+    void shouldStartAnAuctionWithEnterInItsTerms() {
+        open(false);
+        robot.type(KeyCode.N);
+        TestWindow.await("the form has the focus", () -> isThere(Ids.Auctions.START_FORM));
+        robot.type(KeyCode.DOWN, KeyCode.ENTER);
+        assertThat(house.starts).as("the first Enter only chooses the item").isEmpty();
+
+        robot.type(KeyCode.ENTER, KeyCode.ENTER);
+
+        TestWindow.await("one request", () -> house.starts.size() == 1);
+    }
+
     /** One of the README's three machines runs four nodes, and the cluster waits for seven. */
     @Test
     void shouldRefuseAStartAtOnceWhileANewClusterWaitsForNodes() {
