@@ -36,6 +36,7 @@ final class RewindController implements Rewind {
     private Node inside;
     private Pane toastsHome;
     private Screen behind;
+    private ClusterFeed recorded;
     /** The replay's screens, which are created on first use. */
     private RewindScreens replayScreens;
 
@@ -67,11 +68,18 @@ final class RewindController implements Rewind {
     }
 
     void record(Tick tick) {
-        if (tick.reset()) {
-            leave();
-            recorder.clear();
+        if (!tick.reset()) {
+            recorder.record(tick);
+            return;
         }
-        recorder.record(tick);
+        leave();
+        if (live.feed() == recorded && recorded.simulation().isPresent()) {
+            recorder.stepBack(tick);
+        } else {
+            recorded = live.feed();
+            recorder.clear();
+            recorder.record(tick);
+        }
     }
 
     @Override
@@ -113,9 +121,10 @@ final class RewindController implements Rewind {
             live.open(ScreenId.TIMELINE);
             unrecordedElection.set(null);
             unrecordedElection.set(election);
-            live.notify(Notice.of(
-                    "This election was not recorded",
-                    "It happened before the app connected. The nodes' own events from that time are on the Timeline."));
+            live.notify(
+                    Notice.of(
+                            "This election was not recorded",
+                            "It happened before the app's recording begins. The nodes' own events from that time are on the Timeline."));
             return;
         } else if (!replaying) {
             recorder.replay(live.feed().cluster(), live.view().get().elections().all(), live.clock())

@@ -2,6 +2,7 @@ package org.gavel.desktop.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
@@ -11,6 +12,7 @@ import javafx.scene.control.Slider;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
+import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.testing.FakeFeed;
@@ -21,6 +23,7 @@ import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TraceEvent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
@@ -125,6 +128,33 @@ class RewindControllerTest {
             assertThat(then.elections().latest().orElseThrow().sentence()).contains("crashed");
             TestWindow.run(() -> window.find(Ids.REPLAY_LEAVE, Button.class).fire());
             TestWindow.await("playback resumes", () -> !feed.dials().paused());
+        }
+    }
+
+    @Test
+    void shouldReplayAnElectionAfterAStepBack() {
+        SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 7, 3, new Uid(7), "mika");
+        try (TestWindow window = TestWindow.open(feed)) {
+            MainWindow app = window.window();
+            feed.speed(SimulatedFeed.SPEED_MAX);
+            TestWindow.await("the first election", () -> latestLeader(window).isPresent());
+            TestWindow.pass(500);
+            Uid first = TestWindow.call(() -> latestLeader(window)).orElseThrow();
+            feed.nodes().kill(first).join();
+            TestWindow.await("the next election", () -> !latestLeader(window).equals(Optional.of(first)));
+            TestWindow.pass(200);
+            feed.paused(true);
+            TestWindow.pass(200);
+            List<TraceEvent> heard = TestWindow.call(app.past().recorder()::events);
+
+            feed.step();
+            TestWindow.pass(200);
+            feed.back();
+            TestWindow.pass(200);
+            TestWindow.run(() -> app.past().election(true));
+
+            assertThat(TestWindow.call(() -> app.shownFeed().mode())).isEqualTo(FeedMode.REPLAY);
+            assertThat(TestWindow.call(app.past().recorder()::events)).isEqualTo(heard);
         }
     }
 }

@@ -48,6 +48,19 @@ public final class Recorder {
         before.clear();
     }
 
+    /** Takes in a simulation's step back. The run has repeated itself up to the tick's time, so what was recorded until then stays. */
+    public void stepBack(Tick tick) {
+        while (!moments.isEmpty() && moments.getLast().atMs() >= tick.view().nowMs()) {
+            statuses -= moments.removeLast().status() == null ? 0 : 1;
+        }
+        newest.clear();
+        lost.clear();
+        // The tick tells the whole past again.
+        Set<TraceEvent> known = new HashSet<>(events());
+        List<TraceEvent> news = tick.events().stream().filter(event -> moments.isEmpty() || reaches(event.atMs()) && !known.contains(event)).toList();
+        record(new Tick(tick.view(), news, List.of(), false));
+    }
+
     /** Takes in what a tick brings that is new. */
     public void record(Tick tick) {
         seats.follow(tick.view());
