@@ -45,6 +45,14 @@ final class FontSize {
         return Math.min(wanted, Math.max(BESIDE_THE_RING_PX, maxPx));
     }
 
+    /** Returns how many times larger than usual the text beside the ring is. It is at least 1. */
+    static double scale(int wanted) {
+        return Math.max(
+                1,
+                Math.min(wanted, BESIDE_THE_RING_PX)
+                        / (double) Preferences.defaults().fontPx());
+    }
+
     /** Returns the next larger or smaller font size, for Ctrl+plus and Ctrl+minus. */
     static int next(int px, boolean larger) {
         int next = px;

@@ -133,8 +133,6 @@ public class MainWindow extends ScreenHost implements Keys.Window {
         Keys.install(scene, this, presentation);
         showTitle();
         AppIcon.install(stage);
-        stage.setMinWidth(800);
-        stage.setMinHeight(560);
         size = WindowSize.keep(stage, preferences, clock);
         FocusKeeper.install(scene, this::frontRoot);
         departure.guard(stage);

@@ -2,6 +2,7 @@ package org.gavel.desktop.shell;
 
 import java.util.OptionalLong;
 import javafx.beans.property.ObjectProperty;
+import javafx.geometry.Dimension2D;
 import javafx.geometry.Rectangle2D;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
@@ -24,6 +25,9 @@ final class WindowSize {
     /** The room on each side of a new window for its title bar and frame, whose size is unknown before it is shown. */
     private static final double MARGIN_PX = 32;
 
+    /** The smallest window at the usual text size. */
+    private static final Dimension2D SMALLEST = new Dimension2D(800, 560);
+
     private final Stage stage;
     private final AppClock clock;
     /** The position and the scene's size before the window manager responded. It is null until the stage is shown. */
@@ -44,6 +48,8 @@ final class WindowSize {
     static WindowSize keep(Stage stage, ObjectProperty<Preferences> preferences, AppClock clock) {
         place(stage, preferences.get().place(), Screen.getPrimary().getVisualBounds());
         WindowSize size = new WindowSize(stage, clock);
+        size.makeRoomFor(preferences.get().fontPx());
+        preferences.addListener((property, before, now) -> size.makeRoomFor(now.fontPx()));
         stage.showingProperty().addListener((property, before, now) -> {
             if (now) {
                 size.shown();
@@ -54,6 +60,22 @@ final class WindowSize {
         stage.yProperty().addListener(change -> size.moved());
         stage.addEventHandler(WindowEvent.WINDOW_HIDING, hiding -> size.remember(preferences));
         return size;
+    }
+
+    /**
+     * Lets the minimum size follow the text, as far as the screen allows. Not every platform then enlarges the window.
+     */
+    private void makeRoomFor(int fontPx) {
+        Rectangle2D screen = Screen.getPrimary().getVisualBounds();
+        double scale = FontSize.scale(fontPx);
+        stage.setMinWidth(Math.min(Math.ceil(SMALLEST.getWidth() * scale), screen.getWidth()));
+        stage.setMinHeight(Math.min(Math.ceil(SMALLEST.getHeight() * scale), screen.getHeight()));
+        if (stage.getWidth() < stage.getMinWidth()) {
+            stage.setWidth(stage.getMinWidth());
+        }
+        if (stage.getHeight() < stage.getMinHeight()) {
+            stage.setHeight(stage.getMinHeight());
+        }
     }
 
     private void shown() {

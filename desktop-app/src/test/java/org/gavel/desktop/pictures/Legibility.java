@@ -54,6 +54,7 @@ final class Legibility {
         List<Text> earlier = new ArrayList<>();
         for (Text text : check.texts.keySet()) {
             check.checkEllipsis(text);
+            check.checkWords(text);
             earlier.forEach(other -> check.checkOverlap(other, text));
             earlier.add(text);
         }
@@ -149,6 +150,20 @@ final class Legibility {
                             && !AMOUNT.matcher(full).find();
             if (!plain(text.getText()).equals(full) && !(mayBeShortened && isReadableNearby(label, full))) {
                 findings.add("cut: \"" + full + "\" to " + quote(text) + " in " + place(text));
+            }
+        }
+    }
+
+    /** JavaFX breaks a word that is wider than its paragraph. */
+    private void checkWords(Text text) {
+        if (text.getWrappingWidth() == 0 || isUsers(text.getText())) {
+            return;
+        }
+        for (String word : text.getText().split("[\\s/\\u200b-]+")) {
+            Text alone = new Text(word);
+            alone.setFont(text.getFont());
+            if (alone.getLayoutBounds().getWidth() > text.getWrappingWidth() + TOLERANCE_PX) {
+                findings.add("broken word: " + quote(alone) + " in " + place(text));
             }
         }
     }

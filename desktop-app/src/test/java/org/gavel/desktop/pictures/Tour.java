@@ -170,6 +170,9 @@ final class Tour {
         }
         studio.pass(3_000);
         visit(ScreenId.AUCTIONS);
+        TestWindow.run(studio.app()::newAuction);
+        take("start-form");
+        studio.press(Ids.Auctions.START_CANCEL);
     }
 
     private void sale() {

@@ -2,6 +2,7 @@ package org.gavel.desktop.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import javafx.beans.property.ObjectProperty;
 import javafx.beans.property.SimpleObjectProperty;
 import javafx.geometry.Rectangle2D;
@@ -85,20 +86,19 @@ class WindowSizeTest {
         Stage shown = TestWindow.call(Stage::new);
         WindowSize size = TestWindow.call(() -> {
             shown.setScene(new Scene(new Pane(), 900, 700));
-            shown.setMinWidth(400);
-            shown.setMinHeight(300);
+
             WindowSize kept = WindowSize.keep(shown, preferences, clock);
             shown.show();
-            shown.setWidth(400);
-            shown.setHeight(300);
+            shown.setWidth(800);
+            shown.setHeight(560);
             return kept;
         });
-        TestWindow.await("the scene has shrunk", () -> shown.getScene().getWidth() == 400);
+        TestWindow.await("the scene has shrunk", () -> shown.getScene().getWidth() == 800);
 
         TestWindow.run(() -> {
             clock.advance(WindowSize.REST_MS - 1);
             size.settle();
-            assertThat(shown.getWidth()).as("before the bounds are at rest").isEqualTo(400);
+            assertThat(shown.getWidth()).as("before the bounds are at rest").isEqualTo(800);
             clock.advance(1);
             size.settle();
 
@@ -107,5 +107,20 @@ class WindowSizeTest {
             assertThat(shown.isShowing()).isTrue();
             shown.close();
         });
+    }
+
+    @Test
+    void shouldLetTheSmallestSizeFollowTheText() {
+        try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3), TestWindow.preferences(), 800, 560)) {
+            Stage stage = window.stage();
+            TestWindow.run(() -> window.window().letters(px -> 21));
+            assertThat(TestWindow.call(() ->
+                            List.of(stage.getMinWidth(), stage.getMinHeight(), stage.getWidth(), stage.getHeight())))
+                    .containsExactly(1_029.0, 720.0, 1_029.0, 720.0);
+
+            TestWindow.run(() -> window.window().letters(px -> 12));
+            assertThat(TestWindow.call(() -> List.of(stage.getMinWidth(), stage.getMinHeight())))
+                    .containsExactly(800.0, 560.0);
+        }
     }
 }

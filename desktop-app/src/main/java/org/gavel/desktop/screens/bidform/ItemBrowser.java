@@ -84,7 +84,14 @@ public final class ItemBrowser extends VBox {
     /** Sets what an item is called on the screen. */
     public void setNoun(String noun) {
         grid.setNoun(noun);
-        search.setPromptText("Search " + noun + "s");
+        search.promptTextProperty()
+                .bind(search.widthProperty()
+                        .map(width -> width.doubleValue() > 0
+                                        && width.doubleValue()
+                                                < SEARCH_EM_MIN
+                                                        * search.getFont().getSize()
+                                ? "Find"
+                                : "Search " + noun + "s"));
     }
 
     private void placeFilters() {

@@ -31,7 +31,7 @@ public final class StackingRow extends HBox {
     @Override
     protected double computePrefHeight(double width) {
         return fits(width)
-                ? super.computePrefHeight(-1)
+                ? super.computePrefHeight(width)
                 : getChildren().stream()
                         .mapToDouble(part -> snapSizeY(part.prefHeight(width)))
                         .sum();

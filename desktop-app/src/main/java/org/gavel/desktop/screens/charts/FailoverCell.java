@@ -23,7 +23,7 @@ final class FailoverCell extends ListCell<ChartedFailover> {
 
     private final Label change = Labels.of("", "strong");
     private final Label duration = Labels.untruncated("", "strong");
-    private final Label role = Labels.of("", "caption");
+    private final Label role = Labels.shortenable("", "caption");
     private final Label time = Labels.untruncated("", "caption");
     private final ProgressBar bar = new ProgressBar(0);
     private final VBox content = new VBox(row(change, duration), bar, row(role, time));

@@ -92,7 +92,7 @@ final class Plot extends Region {
 
     private void drawValueAxis(double em) {
         double highest = points.stream().mapToDouble(Point::value).max().orElse(0);
-        double step = Scale.valueStep(highest, VALUE_STEPS);
+        double step = Scale.valueStep(highest, (int) Math.max(1, Math.min(VALUE_STEPS, (bottom - top) / em)));
         int steps = (int) Math.ceil((highest > 0 ? highest : 1) / step);
         max = steps * step;
         List<PathElement> lines = new ArrayList<>();

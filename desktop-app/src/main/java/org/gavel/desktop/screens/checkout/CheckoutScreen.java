@@ -20,6 +20,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.Banner;
 import org.gavel.desktop.model.Tick;
@@ -43,6 +44,9 @@ import org.gavel.protocol.text.Digits;
 
 /** Shows one guest's bill beside the list of unpaid guests, and takes the cashier's keys. */
 public final class CheckoutScreen implements Screen {
+    /** Below this width, in font sizes, a bill takes the room of the unpaid guests as well. */
+    private static final double BOTH_FROM_EM = 60;
+
     private static final int NAMESAKES_MAX = 3;
     private static final StyledText PAUSED = StyledText.warning(
             "You can read and print bills, but they may be out of date. To record payments, resume the event on its other computers.");
@@ -88,7 +92,7 @@ public final class CheckoutScreen implements Screen {
     private Button importGuests;
 
     @FXML
-    private Node work;
+    private Region work;
 
     @FXML
     private TextField search;
@@ -153,6 +157,9 @@ public final class CheckoutScreen implements Screen {
     @FXML
     private TableView<GuestRow> unpaid;
 
+    @FXML
+    private VBox unpaidCard;
+
     private final Map<CheckoutKey, Button> buttons = new EnumMap<>(CheckoutKey.class);
     private Desk desk;
     private LedgerModel source;
@@ -190,6 +197,9 @@ public final class CheckoutScreen implements Screen {
         for (CheckoutKey key : CheckoutKey.values()) {
             (key.isMain() ? mainKeys : otherKeys).getChildren().add(button(key));
         }
+        Labels.allowShortening(title, guest);
+        work.widthProperty().addListener(change -> makeRoom());
+        desk.letters().addListener(change -> makeRoom());
         // A listener would miss a 4 typed over a 4, which must ask again which of two guests is meant.
         search.setTextFormatter(new TextFormatter<>(change -> {
             if (change.isContentChange()) {
@@ -384,10 +394,18 @@ public final class CheckoutScreen implements Screen {
         }
     }
 
+    private void makeRoom() {
+        Visibility.show(
+                !bill.isVisible()
+                        || work.getWidth() >= BOTH_FROM_EM * desk.letters().get(),
+                unpaidCard);
+    }
+
     private void showCounter() {
         BillView shown = model.bill();
         boolean choosing = shown == null && !model.matches().isEmpty();
         Visibility.show(shown != null, bill);
+        makeRoom();
         Visibility.show(choosing, choice);
         Visibility.show(shown == null && !choosing, hint);
         hintHeading.setText(model.prompt());

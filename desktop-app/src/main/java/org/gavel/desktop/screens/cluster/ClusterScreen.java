@@ -37,6 +37,8 @@ public final class ClusterScreen implements Screen {
     private static final double NARROW_BELOW_EM = 88;
     /** Below this height, in font sizes, the bid panel shrinks to leave room for the card below it. */
     private static final double LOW_BELOW_EM = 54;
+    /** Below this width, in font sizes, the slot also spans the side panel, because its cards would not fit. */
+    private static final double SLOT_SPANS_BELOW_EM = 62;
     /** These two are the room that the cards have in the smallest window at the default font size. */
     private static final double WIDTH_MIN_EM = 65;
 
@@ -72,7 +74,10 @@ public final class ClusterScreen implements Screen {
     private boolean guideInFront;
 
     @FXML
-    private HBox content;
+    private VBox content;
+
+    @FXML
+    private HBox columns;
 
     @FXML
     private VBox main;
@@ -111,7 +116,7 @@ public final class ClusterScreen implements Screen {
         side = new SidePanel(desk, bids, election, actions, root);
         empty = new EmptyState(desk, actions);
         main.getChildren().add(ringCard.node());
-        content.getChildren().add(side);
+        columns.getChildren().add(side);
         root.getChildren().add(empty.node());
         root.layoutBoundsProperty().addListener((property, before, now) -> fit());
         desk.letters().addListener((property, before, now) -> fit());
@@ -132,6 +137,10 @@ public final class ClusterScreen implements Screen {
         boolean low = root.getHeight() < LOW_BELOW_EM * em;
         root.pseudoClassStateChanged(NARROW, root.getWidth() < NARROW_BELOW_EM * em);
         root.pseudoClassStateChanged(LOW, low);
+        VBox slotHome = root.getWidth() < SLOT_SPANS_BELOW_EM * em ? content : main;
+        if (slot.getParent() != slotHome) {
+            slotHome.getChildren().add(0, slot);
+        }
         bids.compact(low || instant != null);
         election.setFontSize(em);
         power.setFontSize(em);
@@ -234,7 +243,7 @@ public final class ClusterScreen implements Screen {
             empty.refresh();
             return;
         }
-        slot.show(instant == null ? slotCard() : steps.slot(), root);
+        slot.show(instant == null ? slotCard() : steps.slot());
         ringCard.show(presented, bids.auctionId(), election.groupOfResult().filter(any -> slot.shows(election.slot())));
         side.show(presented, ringCard.chosen());
         if (instant != null) {

@@ -11,15 +11,15 @@ import org.gavel.desktop.ui.Visibility;
 public final class Deck extends Region {
     private Node front;
 
-    /** Brings a card to the front. The keyboard focus moves to {@code fallback} if it was on the previous card. */
-    void show(Node card, Node fallback) {
+    /** Brings a card to the front. The deck takes the keyboard focus if that was on the previous card. */
+    void show(Node card) {
         if (card == front) {
             return;
         }
         if (front != null
                 && getScene() != null
                 && Visibility.isWithin(getScene().getFocusOwner(), front)) {
-            fallback.requestFocus();
+            requestFocus();
         }
         front = card;
         getChildren().setAll(card);

@@ -10,6 +10,7 @@ import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.screens.election.ElectionPanel;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -17,6 +18,9 @@ import org.gavel.protocol.identity.Uid;
  * was asked for last, or else the machines and the Activity list.
  */
 final class SidePanel extends VBox {
+
+    /** Below this height, in font sizes, the machines would leave no room for the Activity list. */
+    private static final double MACHINES_FROM_EM = 12;
 
     private final Desk desk;
     private final BidPanel bids;
@@ -38,7 +42,7 @@ final class SidePanel extends VBox {
     /**
      * Creates the panel.
      *
-     * @param home receives the keyboard focus when the card that has it closes
+     * @param home receives the keyboard focus when the user closes the inspector
      */
     SidePanel(Desk desk, BidPanel bids, ElectionPanel election, NodeActions actions, Node home) {
         this.desk = desk;
@@ -77,20 +81,24 @@ final class SidePanel extends VBox {
         }
         NodeView selected = presented.node(desk.selectedNode().get()).orElse(null);
         if (hadTokens && (tokensInFront || selected == null)) {
-            lower.show(election.side(), home);
+            lower.show(election.side());
         } else if (selected != null) {
             inspector().show(selected, presented, auctionInFocus);
-            lower.show(inspector.node(), home);
+            lower.show(inspector.node());
         } else if (inFlight != null) {
-            lower.show(inFlight, home);
+            lower.show(inFlight);
         } else {
             activity.show(activityModel.entries(
                     presented,
                     desk.board().get(),
                     bids.bids(bids.auctionId()),
                     desk.userFaults().all()));
-            machines.show(presented, auctionInFocus);
-            lower.show(overview, home);
+            if (lower.getHeight() < MACHINES_FROM_EM * desk.letters().get()) {
+                Visibility.show(false, machines);
+            } else {
+                machines.show(presented, auctionInFocus);
+            }
+            lower.show(overview);
         }
     }
 

@@ -86,7 +86,7 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
         names = LessonLibrary.names();
         lessons = names.stream().map(LessonLibrary::builtIn).toList();
         list = new LessonsCard(LessonLibrary.topics(), lessons, this::begin, this::chooseFile, this::saveResults);
-        stage = new LessonStage(desk, ring);
+        stage = new LessonStage(desk, ring, playing);
         playing.setCenter(stage);
         rule.attach(desk);
         add(list.root());

@@ -24,6 +24,9 @@ final class LessonStage extends BorderPane {
     /** From this height, the legend fits between the ring and a diagram below it. */
     private static final double LEGEND_FROM_EM = 54;
 
+    /** The steps of an election need this width. */
+    private static final double STEPS_EM = 40;
+
     private static final double SLOT_EM = 9.143;
     private static final double TOKENS_EM = 22;
     private static final double DIAGRAM_SHARE = 0.48;
@@ -34,11 +37,14 @@ final class LessonStage extends BorderPane {
 
     private final Desk desk;
     private final LessonRing ring;
+    private final BorderPane page;
     private final ElectionPanel election;
     private final DiagramCard diagram = new DiagramCard();
     private int em;
 
-    LessonStage(Desk desk, LessonRing ring) {
+    /** @param page the pane around the stage and the text, whose top takes the steps if the stage is too narrow */
+    LessonStage(Desk desk, LessonRing ring, BorderPane page) {
+        this.page = page;
         this.desk = desk;
         this.ring = ring;
         election = ElectionPanel.forLesson(desk);
@@ -54,6 +60,7 @@ final class LessonStage extends BorderPane {
         int fitting = (int) Math.min(getWidth() / WIDTH_MIN_EM, getHeight() / HEIGHT_MIN_EM);
         em = Math.min(desk.letters().get(), Math.max(Preferences.FONT_PX, fitting));
         setStyle(em < desk.letters().get() ? "-fx-font-size: " + em + "px;" : "");
+        election.slot().setStyle(getStyle());
         diagram.setFontSize(em);
         election.setFontSize(em);
     }
@@ -98,7 +105,10 @@ final class LessonStage extends BorderPane {
         election.slot().setMinHeight(SLOT_EM * em);
         setRight(spaced(beside, new Insets(0, 0, 0, gap)));
         setBottom(spaced(below, new Insets(gap, 0, 0, 0)));
-        setTop(spaced(election.wantsSlot() && !drawn ? election.slot() : null, new Insets(0, 0, gap, 0)));
+        boolean narrow = getWidth() < STEPS_EM * em;
+        (narrow ? this : page).setTop(null);
+        (narrow ? page : this)
+                .setTop(spaced(election.wantsSlot() && !drawn ? election.slot() : null, new Insets(0, 0, gap, 0)));
         ring.setCompact(below != null && getHeight() < LEGEND_FROM_EM * em);
     }
 

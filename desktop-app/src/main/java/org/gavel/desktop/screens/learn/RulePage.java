@@ -95,7 +95,7 @@ final class RulePage extends BorderPane {
 
     /** Builds the pictures, which need the window. */
     void attach(Desk desk) {
-        stage = new LessonStage(desk, ring);
+        stage = new LessonStage(desk, ring, this);
         setCenter(stage);
     }
 

@@ -6,11 +6,15 @@ import javafx.beans.property.ReadOnlyStringWrapper;
 import javafx.scene.control.TableCell;
 import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
+import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.ui.ReadingOrder;
 
 /** Builds and fills tables whose cells are plain text. */
 public final class PlainTables {
     private static final String NUMBER = "number";
+    /** The key of the property that says how many times larger than usual a table's text is. */
+    private static final String TEXT_SCALE = "text-scale";
+
     private static final double DIGIT_PX = 8;
     private static final double PADDING_PX = 20;
     private static final double ROW_GAP_PX = 6;
@@ -51,6 +55,14 @@ public final class PlainTables {
         TableColumn<T, String> column = column(table, name, widthPx, text);
         column.getStyleClass().add(NUMBER);
         column.setMinWidth(widthPx);
+        column.setCellFactory(same -> {
+            TableCell<T, String> cell = wrappingCell(column);
+            cell.fontProperty().addListener((property, before, font) -> {
+                table.getProperties().put(TEXT_SCALE, Math.max(1, font.getSize() / Preferences.FONT_PX));
+                widenNumbers(table);
+            });
+            return cell;
+        });
     }
 
     /** Fits new columns into a table that is already on show, which the table itself does only when it is resized. */
@@ -66,7 +78,8 @@ public final class PlainTables {
                         .mapToInt(row -> column.getCellData(row).toString().length())
                         .max()
                         .orElse(0);
-                double widthPx = chars * DIGIT_PX + PADDING_PX;
+                double widthPx = (chars * DIGIT_PX + PADDING_PX)
+                        * (double) table.getProperties().getOrDefault(TEXT_SCALE, 1.0);
                 if (widthPx > column.getMinWidth()) {
                     column.setMinWidth(widthPx);
                     fitColumns(table);

@@ -15,6 +15,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.KnownEvent;
+import org.gavel.desktop.screens.bidform.StackingRow;
 import org.gavel.desktop.screens.hosting.HostingDialogs;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
@@ -166,19 +167,19 @@ final class ComputersCard extends VBox {
         };
     }
 
-    private static Node stacked(Node upper, Node lower) {
-        VBox both = new VBox(upper, lower);
-        HBox.setHgrow(both, Priority.ALWAYS);
-        return both;
-    }
-
     private Node row(EventHealth.Row row) {
         Computer computer = row.computer();
         Label name = Labels.of(ReadingOrder.leftToRight(computer.name()), "strong", "computer-name");
         name.setGraphic(new FontIcon(Feather.MONITOR));
-        Label own = Labels.of(row.own() ? "This computer" : "", "small", "subtle");
-        own.setMaxWidth(Double.MAX_VALUE);
-        HBox.setHgrow(own, Priority.ALWAYS);
+
+        HBox names = new StackingRow();
+        names.getChildren().add(name);
+        if (row.own()) {
+            names.getChildren().add(Labels.of("This computer", "small", "subtle"));
+        }
+        names.getStyleClass().add("computer-words");
+        names.setMaxHeight(Region.USE_PREF_SIZE);
+        HBox.setHgrow(names, Priority.ALWAYS);
         Label state = Labels.untruncated(EventSentences.of(row.state()), "small", "subtle");
         Region dot = new Region();
         dot.getStyleClass().addAll("dot", dotStyle(row.state()));
@@ -192,10 +193,7 @@ final class ComputersCard extends VBox {
         menu.getStyleClass().addAll("flat", "no-arrow", "computer-menu");
         menu.setAccessibleText("Change " + computer.name());
         Visibility.show(!desk.readOnly(), menu);
-        // The longer states leave no room for three labels in a row.
-        HBox box = row.own() && !row.connected()
-                ? new HBox(stacked(name, own), state, menu)
-                : new HBox(name, own, state, menu);
+        HBox box = new HBox(names, state, menu);
         box.getStyleClass().add("computer");
         if (desk.readOnly() || !away.contains(computer.id())) {
             return box;

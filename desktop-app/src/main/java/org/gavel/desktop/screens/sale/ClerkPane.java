@@ -22,6 +22,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.screens.bidform.StackingRow;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
@@ -50,6 +51,11 @@ import org.gavel.protocol.client.SaleInfo;
  * appears directly below the line.
  */
 final class ClerkPane extends HBox implements SaleTab {
+    /** The high bidder moves below the price if less than this width, in font sizes, is left beside it. */
+    private static final double STANDING_EM = 8;
+
+    private static final double LOG_SHARE_MAX = 0.4;
+
     private static final int UPCOMING_SHOWN = 4;
     private static final String LARGE = "large";
     private static final String SMALL = "little";
@@ -109,7 +115,14 @@ final class ClerkPane extends HBox implements SaleTab {
         price.setId(Ids.Sale.CLERK_PRICE);
         answer.setId(Ids.Sale.CLERK_ANSWER);
         highBidder.setMaxWidth(Double.MAX_VALUE);
-        HBox figures = new HBox(price, highBidder, clock);
+        HBox standing = new HBox(highBidder, clock);
+        standing.setAlignment(Pos.CENTER_LEFT);
+        standing.getStyleClass().add("row");
+        HBox.setHgrow(standing, Priority.ALWAYS);
+        // The width of the names must not decide, or the line below would move with each bid.
+        standing.prefWidthProperty().bind(highBidder.fontProperty().map(font -> STANDING_EM * font.getSize()));
+        HBox figures = new StackingRow();
+        figures.getChildren().addAll(price, standing);
         HBox.setHgrow(highBidder, Priority.ALWAYS);
         figures.setAlignment(Pos.CENTER_LEFT);
         figures.getStyleClass().add("row");
@@ -127,6 +140,8 @@ final class ClerkPane extends HBox implements SaleTab {
         eventLog.setAccessibleText("Sale events, newest first");
         VBox.setVgrow(eventLog, Priority.ALWAYS);
         work.setMinWidth(0);
+        work.setPrefWidth(0);
+        side.maxWidthProperty().bind(widthProperty().multiply(LOG_SHARE_MAX));
         heightProperty().addListener((property, was, now) -> scaleText());
         widthProperty().addListener((property, was, now) -> scaleText());
         nonClerk();
