@@ -27,6 +27,7 @@ public final class Ids {
     public static final String BANNERS = "banners";
     public static final String BANNER_DETAILS = "banner-details";
     public static final String SCREEN_AREA = "screen-area";
+    public static final String FOCUS_MARKER = "focus-marker";
     public static final String SIMULATION_BAR = "simulation-bar";
     public static final String SIMULATION_PAUSE = "simulation-pause";
     public static final String SIMULATION_STEP = "simulation-step";

@@ -23,6 +23,7 @@ import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.testing.FakeFeed;
+import org.gavel.desktop.testing.SeenFocus;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
@@ -143,6 +144,9 @@ class FirstMinuteTest {
         robot.push(KeyCode.TAB).push(KeyCode.ENTER);
         TestWindow.await("the election replaces the guide", () -> !shows(ClusterIds.GUIDE));
         assertThat(ringBounds()).isEqualTo(ring);
+        assertThat(TestWindow.call(() -> SeenFocus.whyNot(window.window().scene())))
+                .isEmpty();
+        awaitFocus("cluster-slot");
         TestWindow.await("the steps have begun", () -> shows("election-skip"));
         press("election-skip");
 
