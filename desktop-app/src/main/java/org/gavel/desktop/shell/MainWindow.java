@@ -135,6 +135,7 @@ public class MainWindow extends ScreenHost implements Keys.Window {
         AppIcon.install(stage);
         size = WindowSize.keep(stage, preferences, clock);
         FocusKeeper.install(scene, this::frontRoot);
+        FocusScroller.install(scene);
         FocusMarker.install(root, presentation.isOn()::get);
         departure.guard(stage);
         open(ScreenId.CLUSTER);

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
 import javafx.scene.Scene;
+import javafx.scene.control.ScrollPane;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Visibility;
 
@@ -14,11 +15,19 @@ public final class SeenFocus {
 
     /** Returns why the focus cannot be seen, or an empty string if it can. */
     public static String whyNot(Scene scene) {
+        return whyNot(scene, null);
+    }
+
+    /** @param before what had the focus a moment ago, which the user may have scrolled out of sight since */
+    public static String whyNot(Scene scene, Node before) {
         Node owner = scene.getFocusOwner();
         if (owner == null) {
             return "nothing has the focus";
         }
-        if (!isOnShow(owner)) {
+        Node seen = owner == before && Visibility.isVisible(owner)
+                ? around(owner).filter(ScrollPane.class::isInstance).findFirst().orElse(owner)
+                : owner;
+        if (!isOnShow(seen)) {
             return "the focus is on " + owner + ", which is out of sight";
         }
         boolean marked = owner.isFocusTraversable()
@@ -35,9 +44,12 @@ public final class SeenFocus {
                 && bounds.getWidth() > 0
                 && bounds.getHeight() > 0
                 && bounds.intersects(0, 0, scene.getWidth(), scene.getHeight())
-                && Stream.iterate(node, Objects::nonNull, Node::getParent)
-                        .filter(outer -> outer.getClip() != null)
-                        .allMatch(outer -> outer.localToScene(outer.getClip().getBoundsInParent())
-                                .intersects(bounds));
+                && around(node).filter(outer -> outer.getClip() != null).allMatch(outer -> outer.localToScene(
+                                outer.getClip().getBoundsInParent())
+                        .intersects(bounds));
+    }
+
+    private static Stream<Node> around(Node node) {
+        return Stream.iterate(node, Objects::nonNull, Node::getParent);
     }
 }
