@@ -15,7 +15,9 @@ import javafx.scene.Parent;
 import javafx.scene.Scene;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.ScrollBar;
+import javafx.scene.control.TableView;
 import javafx.scene.control.TextInputControl;
+import javafx.scene.control.skin.NestedTableColumnHeader;
 import javafx.scene.shape.Shape;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
@@ -121,11 +123,24 @@ final class Legibility {
     }
 
     private static boolean scrolls(Node viewport, Orientation direction) {
+        if (viewport instanceof NestedTableColumnHeader && direction == Orientation.HORIZONTAL) {
+            return ancestors(viewport)
+                    .anyMatch(parent -> parent instanceof TableView<?> table && scrollsSideways(table));
+        }
         return ancestors(viewport)
                 .limit(1)
                 .flatMap(parent -> parent.getChildrenUnmodifiable().stream())
                 .anyMatch(child ->
                         child instanceof ScrollBar bar && bar.isVisible() && bar.getOrientation() == direction);
+    }
+
+    /** The headings move with the rows, although they are outside the rows' viewport. */
+    private static boolean scrollsSideways(TableView<?> table) {
+        return table.getItems().isEmpty()
+                || table.lookupAll(".scroll-bar").stream()
+                        .anyMatch(node -> node instanceof ScrollBar bar
+                                && bar.isVisible()
+                                && bar.getOrientation() == Orientation.HORIZONTAL);
     }
 
     private void checkInsideRing(Node part, Bounds bounds, String what) {

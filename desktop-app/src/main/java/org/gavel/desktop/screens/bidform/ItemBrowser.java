@@ -20,6 +20,7 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.KeyNames;
 import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.SearchPrompt;
 import org.gavel.desktop.ui.Visibility;
 
 /** A search field and filters above a list of items. A short list appears as cards unless the user prefers a table. */
@@ -84,14 +85,7 @@ public final class ItemBrowser extends VBox {
     /** Sets what an item is called on the screen. */
     public void setNoun(String noun) {
         grid.setNoun(noun);
-        search.promptTextProperty()
-                .bind(search.widthProperty()
-                        .map(width -> width.doubleValue() > 0
-                                        && width.doubleValue()
-                                                < SEARCH_EM_MIN
-                                                        * search.getFont().getSize()
-                                ? "Find"
-                                : "Search " + noun + "s"));
+        SearchPrompt.set(search, "Search " + noun + "s");
     }
 
     private void placeFilters() {

@@ -44,7 +44,7 @@ import org.gavel.protocol.text.Digits;
 
 /** Shows one guest's bill beside the list of unpaid guests, and takes the cashier's keys. */
 public final class CheckoutScreen implements Screen {
-    /** Below this width, in font sizes, a bill takes the room of the unpaid guests as well. */
+    /** Below this width, in font sizes, a bill and its buttons take turns with the list of unpaid guests. */
     private static final double BOTH_FROM_EM = 60;
 
     private static final int NAMESAKES_MAX = 3;
@@ -274,7 +274,7 @@ public final class CheckoutScreen implements Screen {
     }
 
     private void guestColumns(TableView<GuestRow> table) {
-        PlainTables.column(table, "Paddle", 62, GuestRow::paddle).setMinWidth(58);
+        PlainTables.column(table, "Paddle", 62, GuestRow::paddle);
         PlainTables.column(table, "Name", 160, GuestRow::name);
         PlainTables.numberColumn(table, "Due", 100, GuestRow::due);
         table.setRowFactory(any -> {
@@ -395,10 +395,9 @@ public final class CheckoutScreen implements Screen {
     }
 
     private void makeRoom() {
-        Visibility.show(
-                !bill.isVisible()
-                        || work.getWidth() >= BOTH_FROM_EM * desk.letters().get(),
-                unpaidCard);
+        boolean wide = work.getWidth() >= BOTH_FROM_EM * desk.letters().get();
+        Visibility.show(wide || !bill.isVisible(), unpaidCard);
+        Visibility.show(wide || bill.isVisible(), mainKeys);
     }
 
     private void showCounter() {

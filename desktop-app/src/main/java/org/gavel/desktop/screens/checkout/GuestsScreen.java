@@ -18,6 +18,7 @@ import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.SearchPrompt;
 import org.gavel.protocol.web.WebDirectory;
 
 /** Lists an event's guests, and changes them with the checkout's model and dialogs. */
@@ -82,6 +83,7 @@ public final class GuestsScreen implements Screen {
         contacts = new GuestContactsModel(desk::house, desk.ui(), this::refresh);
         CheckoutDialogs dialogs = new CheckoutDialogs(desk, source, model);
         Parent root = Fxml.load(this, "guests.fxml");
+        SearchPrompt.set(search, "Search by paddle or name");
         PlainTables.column(table, "Paddle", 70, row -> row.guest().paddle());
         PlainTables.column(table, "Name", 280, row -> row.guest().name());
         PlainTables.column(table, "Contact", 320, GuestListing::contact);

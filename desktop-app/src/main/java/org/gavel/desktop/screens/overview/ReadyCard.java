@@ -34,6 +34,8 @@ final class ReadyCard extends VBox {
         this.onStep = onStep;
         getStyleClass().add("card");
         progress.setId("ready-progress");
+        progress.setWrapText(true);
+        progress.setMinHeight(USE_PREF_SIZE);
         progress.setMaxWidth(Double.MAX_VALUE);
         HBox.setHgrow(progress, Priority.ALWAYS);
         heading.setMinWidth(USE_PREF_SIZE);

@@ -275,7 +275,7 @@ class ClusterScreenTest {
             Node card = window.find(Ids.Cluster.INSPECTOR, Node.class);
             Node kill = window.find(Ids.Cluster.KILL, Node.class);
             assertThat(card.localToScene(card.getLayoutBounds()).contains(kill.localToScene(kill.getLayoutBounds()))).isTrue();
-            assertThat(card.localToScene(card.getLayoutBounds()).getMaxY()).isLessThan(700);
+            assertThat(card.localToScene(card.getLayoutBounds()).getMaxY()).isLessThan(window.window().scene().getHeight());
         });
     }
 

@@ -1,4 +1,4 @@
-package org.gavel.desktop.screens.bidform;
+package org.gavel.desktop.ui;
 
 import javafx.geometry.Orientation;
 import javafx.scene.Node;
