@@ -19,7 +19,7 @@ public final class PlainTables {
     private static final double PADDING_PX = 20;
     private static final double ROW_GAP_PX = 6;
     /** The size of a heading at the usual text size. */
-    private static final double HEADING_PX = 13;
+    private static final double HEADING_PX = 12;
     /** A column that asks for this width holds names or titles, and keeps room for a long word. */
     private static final double PROSE_FROM_PX = 150;
 
