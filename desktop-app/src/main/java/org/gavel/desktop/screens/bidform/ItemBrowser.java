@@ -20,6 +20,7 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.KeyNames;
 import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.SearchPrompt;
 import org.gavel.desktop.ui.Visibility;
 
 /** A search field and filters above a list of items. A short list appears as cards unless the user prefers a table. */
@@ -84,7 +85,7 @@ public final class ItemBrowser extends VBox {
     /** Sets what an item is called on the screen. */
     public void setNoun(String noun) {
         grid.setNoun(noun);
-        search.setPromptText("Search " + noun + "s");
+        SearchPrompt.set(search, "Search " + noun + "s");
     }
 
     private void placeFilters() {

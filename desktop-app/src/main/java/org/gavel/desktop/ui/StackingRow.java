@@ -1,4 +1,4 @@
-package org.gavel.desktop.screens.bidform;
+package org.gavel.desktop.ui;
 
 import javafx.geometry.Orientation;
 import javafx.scene.Node;
@@ -31,7 +31,7 @@ public final class StackingRow extends HBox {
     @Override
     protected double computePrefHeight(double width) {
         return fits(width)
-                ? super.computePrefHeight(-1)
+                ? super.computePrefHeight(width)
                 : getChildren().stream()
                         .mapToDouble(part -> snapSizeY(part.prefHeight(width)))
                         .sum();
