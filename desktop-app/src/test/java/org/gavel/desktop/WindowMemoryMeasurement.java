@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class WindowMemoryMeasurement {
     @Test
     void measure() throws IOException, InterruptedException {
-        ProcessBuilder builder = OwnProcess.drawingIntoMemory(JvmFlags.window(0), EightHours.class, List.of()).redirectErrorStream(true);
+        ProcessBuilder builder = OwnProcess.drawingIntoMemory(JvmFlags.window(Long.MAX_VALUE), EightHours.class, List.of()).redirectErrorStream(true);
         builder.environment().put(SecondProcess.ARENAS, "2");
         Process process = builder.start();
         try (BufferedReader out = process.inputReader()) {

@@ -21,7 +21,7 @@ final class RunScript {
 
     private final Supplier<SimulatedRun> fromSeed;
     private final List<Action> actions = new ArrayList<>();
-    /** The app has a small heap, so the spare runs give way when it is full. */
+    /** The spare runs give way when the app's heap is full. */
     private final List<SoftReference<Spare>> spares = new ArrayList<>();
 
     private int sparesMax = Integer.MAX_VALUE;

@@ -91,6 +91,7 @@ public class MainWindow extends ScreenHost implements Keys.Window {
     private PhoneWatcher phoneWatcher;
     private Runnable afterTick = () -> { };
     private BiFunction<FileChoice, Window, Optional<Path>> chooser = SystemChooser::show;
+    private boolean choosing;
     private boolean closed;
 
     /**
@@ -394,7 +395,17 @@ public class MainWindow extends ScreenHost implements Keys.Window {
 
     @Override
     public void choose(FileChoice choice, Consumer<Optional<Path>> answer) {
-        pump.runBetweenTicks(() -> answer.accept(chooser.apply(choice, stage)));
+        pump.runBetweenTicks(() -> answer.accept(choosing ? Optional.empty() : openChooser(choice)));
+    }
+
+    /** A second request, as from a double click, arrives while the first chooser is open. */
+    private Optional<Path> openChooser(FileChoice choice) {
+        choosing = true;
+        try {
+            return chooser.apply(choice, stage);
+        } finally {
+            choosing = false;
+        }
     }
 
     /** Replaces the system's file chooser, which a window without a display does not have. */

@@ -1,5 +1,6 @@
 package org.gavel.desktop.shell;
 
+import java.util.List;
 import java.util.OptionalLong;
 import javafx.beans.property.ObjectProperty;
 import javafx.geometry.Dimension2D;
@@ -66,15 +67,30 @@ final class WindowSize {
      * Lets the minimum size follow the text, as far as the screen allows. Not every platform then enlarges the window.
      */
     private void makeRoomFor(int fontPx) {
-        Rectangle2D screen = Screen.getPrimary().getVisualBounds();
+        List<Screen> screens = stage.isShowing()
+                ? Screen.getScreensForRectangle(stage.getX(), stage.getY(), stage.getWidth(), stage.getHeight())
+                : List.of();
+        makeRoom(stage, fontPx, (screens.isEmpty() ? Screen.getPrimary() : screens.get(0)).getVisualBounds());
+    }
+
+    static void makeRoom(Stage stage, int fontPx, Rectangle2D screen) {
         double scale = FontSize.scale(fontPx);
-        stage.setMinWidth(Math.min(Math.ceil(SMALLEST.getWidth() * scale), screen.getWidth()));
-        stage.setMinHeight(Math.min(Math.ceil(SMALLEST.getHeight() * scale), screen.getHeight()));
+        stage.setMinWidth(Math.min(Math.ceil(SMALLEST.getWidth() * scale), screen.getWidth() - 2 * MARGIN_PX));
+        stage.setMinHeight(Math.min(Math.ceil(SMALLEST.getHeight() * scale), screen.getHeight() - 2 * MARGIN_PX));
+        if (stage.isMaximized() || stage.isFullScreen()) {
+            return;
+        }
         if (stage.getWidth() < stage.getMinWidth()) {
             stage.setWidth(stage.getMinWidth());
+            if (stage.getX() + stage.getWidth() > screen.getMaxX()) {
+                stage.setX(screen.getMaxX() - stage.getWidth());
+            }
         }
         if (stage.getHeight() < stage.getMinHeight()) {
             stage.setHeight(stage.getMinHeight());
+            if (stage.getY() + stage.getHeight() > screen.getMaxY()) {
+                stage.setY(screen.getMaxY() - stage.getHeight());
+            }
         }
     }
 

@@ -39,6 +39,9 @@ class OpenChooserTest {
             TestWindow.await("the chooser", open::get);
             try {
                 TestWindow.await("updates behind the chooser", () -> ticksWhileOpen.get() >= TICKS);
+                CompletableFuture<Optional<Path>> second = new CompletableFuture<>();
+                TestWindow.run(() -> app.choose(FileChoice.toSave("Save", "again.xlsx"), second::complete));
+                assertThat(VirtualTime.answer(second)).as("a second chooser").isEmpty();
             } finally {
                 TestWindow.run(() -> Platform.exitNestedEventLoop(this, null));
             }

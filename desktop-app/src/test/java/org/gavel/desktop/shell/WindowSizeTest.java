@@ -110,6 +110,26 @@ class WindowSizeTest {
     }
 
     @Test
+    void shouldStayOnASmallScreenWhenTheTextGrows() {
+        TestWindow.open(FakeFeed.ringOf(1)).close();
+        TestWindow.run(() -> {
+            Rectangle2D screen = new Rectangle2D(0, 0, 1_280, 672);
+            Stage stage = stage();
+            stage.setX(470);
+            stage.setY(100);
+            stage.setWidth(800);
+            stage.setHeight(560);
+
+            WindowSize.makeRoom(stage, 21, screen);
+
+            assertThat(stage.getWidth()).isEqualTo(1_029);
+            assertThat(stage.getHeight()).isBetween(600.0, screen.getHeight() - 40);
+            assertThat(screen.contains(stage.getX(), stage.getY(), stage.getWidth(), stage.getHeight()))
+                    .isTrue();
+        });
+    }
+
+    @Test
     void shouldLetTheSmallestSizeFollowTheText() {
         try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3), TestWindow.preferences(), 800, 560)) {
             Stage stage = window.stage();

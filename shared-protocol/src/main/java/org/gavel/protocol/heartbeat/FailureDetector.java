@@ -237,8 +237,8 @@ public final class FailureDetector {
 
     private void reportUnlessQuiet(Peer peer) {
         if (peer.health == Health.OVERDUE && !peer.suspicion.isQuiet()) {
-            peer.health = Health.SUSPECTED;
             peer.suspicion.reportedMs = host.nowMs();
+            peer.health = Health.SUSPECTED;
             trace(TraceKind.SUSPECTED, peer, "suspects " + peer.node + ": " + peer.suspicion.cause.sentence());
             listener.onSuspicionChanged(peer.node);
         }

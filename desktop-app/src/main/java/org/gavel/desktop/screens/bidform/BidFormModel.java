@@ -390,7 +390,7 @@ public final class BidFormModel {
      * last.
      */
     private void noteQuote(Outcome rejection) {
-        boolean tooLow = offer.kind() != BidKind.BUY_NOW && offer.cents() < rejection.minimumCents();
+        boolean tooLow = offer.kind() != BidKind.BUY_NOW && LowBid.isWhyRejected(offer.cents(), rejection);
         quotedCents = tooLow ? rejection.minimumCents() : -1;
     }
 

@@ -38,7 +38,7 @@ final class SaleMenu extends MenuButton {
                 .show(sale.get().info().title()));
         ClerkDialogs clerk = new ClerkDialogs(desk, sale);
         getItems().add(new SeparatorMenuItem());
-        clerkItem("Add or correct lots from a list…", () -> true, () -> ListReader.choose(desk, this::updateLots));
+        clerkItem("Add or correct lots from a list…", () -> true, this::chooseList);
         clerkItem("Restore a withdrawn lot…", () -> !clerk.withdrawnLots().isEmpty(), clerk::restore);
         clerkItem("Change the title…", () -> sale.get().bids() == 0, clerk::changeTitle);
         clerkItem("Change the currency…", () -> sale.get().bids() == 0, clerk::changeCurrency);
@@ -85,12 +85,19 @@ final class SaleMenu extends MenuButton {
     }
 
     private void pictures() {
+        SaleModel chosen = sale.get();
         desk.withFile(
                 FileChoice.ofFolder("Choose the picture folder (12.jpg is shown for lot 12)"),
-                folder -> new PictureLoader(desk, pictures, sale.get()).load(List.of(folder)));
+                folder -> new PictureLoader(desk, pictures, chosen).load(List.of(folder)));
     }
 
-    /** Updates the running sale from a lot list that was chosen or dropped. */
+    /** Another sale may come on show while the chooser is open. */
+    private void chooseList() {
+        SaleModel chosen = sale.get();
+        ListReader.choose(desk, file -> new ListUpdateDialog(desk, chosen).show(file));
+    }
+
+    /** Updates the running sale from a lot list that was dropped. */
     void updateLots(Path file) {
         if (mayChange()) {
             new ListUpdateDialog(desk, sale.get()).show(file);

@@ -150,6 +150,7 @@ public final class SaleModel {
     public void reported(AuctionInfo report, long atMs) {
         boolean comparable = single
                 && info != null
+                && info.seq() >= progress.lastSeq()
                 && report.endsInMs() > 0
                 && currentLot().lot().bids() == report.bids();
         if (comparable && progress.endsAtMs() != Outcome.ABSENT) {

@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.sale;
 
 import java.util.Optional;
 import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.screens.bidform.LowBid;
 import org.gavel.protocol.client.AuctionEvent;
 
 /**
@@ -33,7 +34,7 @@ record UnansweredBid(String lot, long amountCents, long afterSeq, MoneyFormat mo
         if (own != null) {
             boolean accepted = own.outcome().isAccepted();
             // The answer is late, so the minimum bid that its reason quotes may have risen since.
-            String reason = amountCents < own.outcome().minimumCents()
+            String reason = LowBid.isWhyRejected(amountCents, own.outcome())
                     ? "it was too low by then"
                     : own.outcome().why().sentence(money::format);
             return Optional.of(

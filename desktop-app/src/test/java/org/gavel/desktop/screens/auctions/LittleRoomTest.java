@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The Auctions screen where there is little room for it. A window of 600 px leaves as much as one of 700 px with the simulation's bar in two rows. */
+/** The Auctions screen where there is little room for it.  The window is raised to the minimum size for its text. */
 @Tag("release")
 class LittleRoomTest {
     /** A table makes each of its columns whole pixels wide. */
@@ -62,14 +62,14 @@ class LittleRoomTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"14, 700", "18, 700", "18, 600"})
+    @CsvSource({"14, 700", "14, 600", "18, 700"})
     void shouldKeepTheTicketTheFormsButtonsAndTheLastLineInSight(int fontPx, int height) {
         try (TestWindow window = open(fontPx, height)) {
             TestWindow.run(() -> {
                 Parent root = laidOut(window);
                 Node bar = root.lookup("#" + Ids.SCREEN_AREA);
                 double barsTop = bottom(bar);
-                assertThat(bottom(bar)).isLessThanOrEqualTo(height + 0.5);
+                assertThat(bottom(bar)).isLessThanOrEqualTo(root.getScene().getHeight() + 0.5);
                 for (String id : List.of(Ids.Auctions.TICKET, Ids.Auctions.BID, Ids.Auctions.TICKET_MESSAGE, "auction-cards")) {
                     assertThat(bottom(root.lookup("#" + id))).as(id).isLessThanOrEqualTo(barsTop + 0.5);
                 }

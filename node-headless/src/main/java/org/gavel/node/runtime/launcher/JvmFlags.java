@@ -78,8 +78,8 @@ public final class JvmFlags {
 
     /**
      * Returns the options of the desktop app. Its heap grows only with its live data, which depends on the size of the
-     * window, so the limit costs no memory. The initial sizes spare the start a full collection, and the optimising
-     * compiler would take a third of its processor time.
+     * window, so a higher limit costs an idle app no memory. The initial sizes spare the start a full collection, and
+     * the optimising compiler would take a third of its processor time.
      *
      * @param affordableBytes the heap that the machine can spare, such as Java's default of a quarter of its memory
      */
