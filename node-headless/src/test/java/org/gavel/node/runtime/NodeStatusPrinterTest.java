@@ -103,9 +103,7 @@ class NodeStatusPrinterTest {
         lines.addAll(news.elections(2_000));
         stands(FOUR, List.of(), 0, "dune", Duty.IDLE, "");
 
-        assertThat(lines)
-                .containsExactly(
-                        "amber crashed. dune (07d0) took over as manager in 40 ms (only candidate, at least 1 message).");
+        assertThat(lines).containsExactly("amber crashed. dune (07d0) took over as manager in 40 ms (only candidate).");
     }
 
     @Test

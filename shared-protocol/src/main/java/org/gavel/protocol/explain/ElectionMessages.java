@@ -130,10 +130,12 @@ public record ElectionMessages(Map<Uid, Part> ring, List<ElectionMessage> all, b
                 missing.add(ElectionMessage.missing(Kind.TOKEN, epoch, winner, sender, lap.get((i + 1) % lap.size())));
             }
         }
-        // The record has added a whole lap of announcements to what its token has counted.
+        // The record has added a whole lap of announcements to what its token has counted. Unless that count is whole,
+        // it may include hops of the predecessor's election.
         int unnamed = record.effort().messages() - lap.size() - (traced.size() - announced.size()) - missing.size();
         missing.addAll(Collections.nCopies(
-                Math.max(0, unnamed), ElectionMessage.missing(Kind.TOKEN, epoch, Uid.NOBODY, Uid.NOBODY, Uid.NOBODY)));
+                record.effort().isWhole() ? Math.max(0, unnamed) : 0,
+                ElectionMessage.missing(Kind.TOKEN, epoch, Uid.NOBODY, Uid.NOBODY, Uid.NOBODY)));
         announced.stream()
                 .map(ElectionMessage::from)
                 .distinct()

@@ -48,6 +48,8 @@ class OneStoryTest {
     private static final long MISSED_PREDECESSOR = 108_003_096;
     /** In this one, a restarted node numbers a message as it did in an earlier election. */
     private static final long REUSED_NUMBER = 120_000_073;
+    /** In this one, the winning token has also counted hops of the election before. */
+    private static final long EARLIER_HOPS = 120_001_387;
 
     /** The clusters. In the small one, the manager soon serves the auction too. */
     private enum Shape {
@@ -85,7 +87,7 @@ class OneStoryTest {
         long first = Long.getLong("gavel.seed", 1);
         return LongStream.concat(
                 LongStream.range(first, first + Long.getLong("gavel.seeds", SEEDS)),
-                LongStream.of(MISSED_PREDECESSOR, REUSED_NUMBER));
+                LongStream.of(MISSED_PREDECESSOR, REUSED_NUMBER, EARLIER_HOPS));
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -171,7 +173,7 @@ class OneStoryTest {
 
     private void fail(SimulatedNode node) {
         switch (random.nextInt(3)) {
-            case 0 -> node.pause(10_000);
+            case 0 -> truth.pause(node, 10_000);
             case 1 -> node.isolate(10_000);
             default -> {
                 node.kill();

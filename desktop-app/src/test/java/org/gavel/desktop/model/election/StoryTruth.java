@@ -18,6 +18,7 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.host.simulation.Sent;
+import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -39,6 +40,8 @@ final class StoryTruth {
     private record Hop(
             long log, ViewId view, long epoch, Uid from, Uid to, Uid candidate, boolean isToken, long number) {}
 
+    private record Pause(Uid node, long fromMs, long toMs) {}
+
     private record Identity(Uid node, long logicalTime, String sentence) {
         static Identity of(TraceEvent event) {
             return new Identity(event.node(), event.logicalTime(), event.sentence());
@@ -47,6 +50,7 @@ final class StoryTruth {
 
     private final World world;
     private final MessageCodec codec = new MessageCodec();
+    private final List<Pause> pauses = new ArrayList<>();
     private final List<Traced> traced = new ArrayList<>();
     private final Map<Identity, Traced> byIdentity = new HashMap<>();
     private final Set<Identity> ambiguous = new HashSet<>();
@@ -73,23 +77,32 @@ final class StoryTruth {
     }
 
     private void onSend(Sent sent) {
-        if (SurveyCodec.isSurvey(sent.datagram(), sent.length())) {
-            return;
+        if (!SurveyCodec.isSurvey(sent.datagram(), sent.length())) {
+            read(sent.datagram(), sent.length(), sent.to());
         }
+    }
+
+    private void read(byte[] datagram, int length, Address to) {
         try {
-            DatagramHeader header = DatagramCodec.header(sent.datagram(), sent.length());
+            DatagramHeader header = DatagramCodec.header(datagram, length);
             Uid from = header.sender().uid();
             world.nodes().stream()
-                    .filter(node -> sent.to().equals(node.host().address())
+                    .filter(node -> to.equals(node.host().address())
                             || header.receiver().uid().isNobody())
                     .forEach(node -> messageTimes
                             .computeIfAbsent(List.of(from, node.uid()), pair -> new TreeSet<>())
                             .add(world.nowMs()));
             boolean isToNode = world.nodes().stream()
                     .anyMatch(node -> node.uid().equals(header.receiver().uid()));
-            if (isToNode && !header.has(DatagramHeader.FRAGMENT)) {
-                codec.decodeAll(sent.datagram(), sent.length())
-                        .forEach(envelope -> note(from, header.receiver().uid(), envelope));
+            for (Envelope envelope :
+                    header.has(DatagramHeader.FRAGMENT) ? List.<Envelope>of() : codec.decodeAll(datagram, length)) {
+                if (envelope.message() instanceof Message.Relay relay) {
+                    read(relay.bytes(), relay.bytes().length, relay.target());
+                } else if (envelope.message() instanceof Message.Relayed relayed) {
+                    read(relayed.bytes(), relayed.bytes().length, to);
+                } else if (isToNode) {
+                    note(from, header.receiver().uid(), envelope);
+                }
             }
         } catch (MalformedException e) {
             throw new AssertionError(e);
@@ -212,11 +225,20 @@ final class StoryTruth {
                 .map(Traced::atMs);
     }
 
-    /** Returns whether one node has sent the other a datagram in this period. */
+    void pause(SimulatedNode node, long ms) {
+        node.pause(ms);
+        pauses.add(new Pause(node.uid(), world.nowMs(), world.nowMs() + ms));
+    }
+
+    /** Returns whether one node has sent the other a datagram in this period, or during a pause that ended in it. */
     boolean hasSent(Uid from, Uid to, long fromMs, long toMs) {
+        long sinceMs = pauses.stream()
+                .filter(pause -> pause.node().equals(to) && pause.toMs() >= fromMs && pause.toMs() <= toMs)
+                .mapToLong(Pause::fromMs)
+                .reduce(fromMs, Math::min);
         return !messageTimes
                 .getOrDefault(List.of(from, to), new TreeSet<>())
-                .subSet(fromMs, true, toMs, true)
+                .subSet(sinceMs, true, toMs, true)
                 .isEmpty();
     }
 
