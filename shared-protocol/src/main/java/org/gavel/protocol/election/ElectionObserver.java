@@ -41,5 +41,8 @@ interface ElectionObserver {
     /** The election involves members of another view. */
     default void onOtherView() {}
 
+    /** A leader of a lower epoch has begun to serve, so the current attempt is the first to replace it. */
+    default void onLeaderMeanwhile() {}
+
     default void onEnded() {}
 }

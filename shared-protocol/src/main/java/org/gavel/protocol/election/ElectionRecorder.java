@@ -109,6 +109,11 @@ final class ElectionRecorder implements ElectionObserver {
         tally.end();
     }
 
+    @Override
+    public void onLeaderMeanwhile() {
+        tally.dropEarlierAttempts();
+    }
+
     void onNoQuorum() {
         tally.onNoQuorum();
     }

@@ -54,9 +54,13 @@ final class ElectionTally {
     void onCause(ElectionCause cause, long ownFormerEpoch) {
         boolean hasLedSince = cause.kind() == ElectionCause.Kind.FAILED && attemptMs - joinedMs > cause.ledAgoMs();
         if (hasLedSince || cause.formerEpoch() > ownFormerEpoch) {
-            isWhole &= sent == 0;
-            restart();
+            dropEarlierAttempts();
         }
+    }
+
+    void dropEarlierAttempts() {
+        isWhole &= sent == 0;
+        restart();
     }
 
     private void restart() {

@@ -353,6 +353,9 @@ public final class LcrElection {
 
     /** Ends an election of this epoch or a lower one, because a leader of this epoch serves. */
     public void concluded(long servingEpoch) {
+        if (isRunning() && servingEpoch > concludedEpoch && servingEpoch < epoch) {
+            report(ElectionObserver::onLeaderMeanwhile);
+        }
         concludedEpoch = Math.max(concludedEpoch, servingEpoch);
         if (!isRunning() || epoch <= concludedEpoch) {
             becomeIdle();

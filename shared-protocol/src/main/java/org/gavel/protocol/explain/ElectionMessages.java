@@ -45,8 +45,10 @@ public record ElectionMessages(Map<Uid, Part> ring, List<ElectionMessage> all, b
                         .thenComparingInt(
                                 message -> Math.floorMod(seats.indexOf(message.from()) - first, seats.size() + 1)))
                 .toList();
+        // Hops that the record has not counted show that it cannot vouch for the list.
+        boolean isConfirmed = unaccounted(record, traced) == 0;
         boolean isOver = !expectsLap(record) || hasReturned(record.leader(), all);
-        return new ElectionMessages(ring, all, record.effort().isWhole() && missing.isEmpty() && isOver);
+        return new ElectionMessages(ring, all, record.effort().isWhole() && missing.isEmpty() && isOver && isConfirmed);
     }
 
     /** Returns whether the record's announcement must go round a ring. */
@@ -111,28 +113,49 @@ public record ElectionMessages(Map<Uid, Part> ring, List<ElectionMessage> all, b
         return events.stream().filter(event -> side.contains(event.node())).toList();
     }
 
+    private static long lastEpoch(Succession record, List<ElectionMessage> traced) {
+        return traced.stream()
+                .filter(message -> message.carries().equals(record.leader()))
+                .mapToLong(ElectionMessage::epoch)
+                .max()
+                .orElse(record.epoch());
+    }
+
+    /** Returns the hops of the announcement for which the record has counted a whole lap. */
+    private static List<ElectionMessage> announced(Succession record, List<ElectionMessage> traced) {
+        long epoch = lastEpoch(record, traced);
+        return traced.stream()
+                .filter(message -> expectsLap(record)
+                        && message.kind() == Kind.ANNOUNCEMENT
+                        && message.carries().equals(record.leader())
+                        && message.epoch() == epoch)
+                .toList();
+    }
+
+    /** Returns how many more hops the winning token has counted than the events show. */
+    private static int unaccounted(Succession record, List<ElectionMessage> traced) {
+        int counted =
+                record.effort().messages() - (expectsLap(record) ? lap(record).size() : 0);
+        return counted - (traced.size() - announced(record, traced).size());
+    }
+
     private static List<ElectionMessage> missing(Succession record, List<ElectionMessage> traced) {
         Uid winner = record.leader();
-        List<Uid> lap = isRecordedByWinner(record) ? lap(record) : List.of();
-        List<ElectionMessage> ofWinner = traced.stream()
-                .filter(message -> message.carries().equals(winner))
-                .toList();
-        long epoch = ofWinner.stream().mapToLong(ElectionMessage::epoch).max().orElse(record.epoch());
-        List<ElectionMessage> announced = ofWinner.stream()
-                .filter(message -> !lap.isEmpty() && message.kind() == Kind.ANNOUNCEMENT && message.epoch() == epoch)
-                .toList();
+        List<Uid> lap = expectsLap(record) ? lap(record) : List.of();
+        long epoch = lastEpoch(record, traced);
+        List<ElectionMessage> announced = announced(record, traced);
         List<ElectionMessage> missing = new ArrayList<>();
         for (int i = 0; i < lap.size(); i++) {
             Uid sender = lap.get(i);
-            if (ofWinner.stream()
-                    .noneMatch(message ->
-                            message.kind() == Kind.TOKEN && message.from().equals(sender))) {
+            if (traced.stream()
+                    .noneMatch(message -> message.kind() == Kind.TOKEN
+                            && message.carries().equals(winner)
+                            && message.from().equals(sender))) {
                 missing.add(ElectionMessage.missing(Kind.TOKEN, epoch, winner, sender, lap.get((i + 1) % lap.size())));
             }
         }
-        // The record has added a whole lap of announcements to what its token has counted. Unless that count is whole,
-        // it may include hops of the predecessor's election.
-        int unnamed = record.effort().messages() - lap.size() - (traced.size() - announced.size()) - missing.size();
+        // A count that is not whole may include hops of the predecessor's election.
+        int unnamed = unaccounted(record, traced) - missing.size();
         missing.addAll(Collections.nCopies(
                 record.effort().isWhole() ? Math.max(0, unnamed) : 0,
                 ElectionMessage.missing(Kind.TOKEN, epoch, Uid.NOBODY, Uid.NOBODY, Uid.NOBODY)));

@@ -172,6 +172,7 @@ class OneStoryTest {
     }
 
     private void fail(SimulatedNode node) {
+        truth.noteFault(node.uid());
         switch (random.nextInt(3)) {
             case 0 -> truth.pause(node, 10_000);
             case 1 -> node.isolate(10_000);

@@ -68,7 +68,7 @@ record StoryFigures(StoryTruth truth, boolean isLossy) {
                 .filter(one -> one.event().node().equals(told.leader()))
                 .map(Traced::atMs)
                 .toList();
-        assertThat(told.isWhole() ? ownMs.subList(0, 1) : ownMs)
+        assertThat(candidates(told, ownMs, nominatedMs))
                 .as(() -> "the winner joined at " + joinedMs + ": " + describe(told))
                 .contains(joinedMs);
         long beganMs = joinedMs - time.suspicionMs();
@@ -92,9 +92,16 @@ record StoryFigures(StoryTruth truth, boolean isLossy) {
         List<Long> startsMs = steps(told).map(Traced::atMs).toList();
         assertThat(told.phases().electionMs())
                 .isGreaterThanOrEqualTo(told.time().electionMs());
-        assertThat(told.isWhole() ? startsMs.subList(0, 1) : startsMs)
+        assertThat(candidates(told, startsMs, nominatedMs))
                 .as(() -> "it began at " + beganMs + ": " + describe(told))
                 .anyMatch(ms -> beganMs >= ms - 1 && (isLossy || beganMs <= ms + NETWORK_MS));
+    }
+
+    /** A whole count begins with the first step since the former leader's fault, or with an attempt that ran then. */
+    private List<Long> candidates(ElectionAccount told, List<Long> stepsMs, long nominatedMs) {
+        long failedMs = truth.failedMs(told, nominatedMs);
+        long firstMs = stepsMs.stream().filter(ms -> ms >= failedMs).findFirst().orElseThrow();
+        return stepsMs.stream().filter(ms -> !told.isWhole() || ms <= firstMs).toList();
     }
 
     private Stream<Traced> steps(ElectionAccount told) {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -50,6 +51,7 @@ final class StoryTruth {
 
     private final World world;
     private final MessageCodec codec = new MessageCodec();
+    private final Map<Uid, TreeSet<Long>> faultTimes = new HashMap<>();
     private final List<Pause> pauses = new ArrayList<>();
     private final List<Traced> traced = new ArrayList<>();
     private final Map<Identity, Traced> byIdentity = new HashMap<>();
@@ -207,7 +209,9 @@ final class StoryTruth {
         assertThat(last).as("the last hop of the announcement of %s", told).isNotEmpty();
         long endMs = last.stream().mapToLong(hops::get).min().orElseThrow();
         return hopsOf(told)
-                .filter(hop -> hop.view().equals(last.get(0).view()) && hops.get(hop) <= endMs)
+                .filter(hop -> hop.view().equals(last.get(0).view())
+                        && hops.get(hop) >= failedMs(told, endMs)
+                        && hops.get(hop) <= endMs)
                 .count();
     }
 
@@ -223,6 +227,18 @@ final class StoryTruth {
                 .filter(one ->
                         one.event().finding() != null && one.event().subject().equals(node))
                 .map(Traced::atMs);
+    }
+
+    void noteFault(Uid node) {
+        faultTimes.computeIfAbsent(node, any -> new TreeSet<>()).add(world.nowMs());
+    }
+
+    /**
+     * Returns when the test last made the former leader fail before this time, or 0. Earlier attempts were needless.
+     */
+    long failedMs(ElectionAccount told, long beforeMs) {
+        return Objects.requireNonNullElse(
+                faultTimes.getOrDefault(told.former(), new TreeSet<>()).floor(beforeMs), 0L);
     }
 
     void pause(SimulatedNode node, long ms) {
