@@ -31,6 +31,7 @@ import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.testing.Eventually;
 
 /** A cluster of real processes of the real jar, on a free port and under a name of its own. Waits for conditions only, generously. */
 final class ProcessCluster implements AutoCloseable {
@@ -195,7 +196,7 @@ final class ProcessCluster implements AutoCloseable {
 
     static int exitCode(Process process) throws InterruptedException {
         try {
-            assertThat(process.waitFor(PATIENCE_MS, TimeUnit.MILLISECONDS)).as("it ends").isTrue();
+            assertThat(process.waitFor(Eventually.SLOWLY.patience().toMillis(), TimeUnit.MILLISECONDS)).as("it ends").isTrue();
             return process.exitValue();
         } finally {
             process.destroyForcibly();
@@ -221,7 +222,7 @@ final class ProcessCluster implements AutoCloseable {
         Process process = plainCommand(home, arguments).redirectOutput(out.toFile()).redirectError(err.toFile()).start();
         process.getOutputStream().close();
         try {
-            assertThat(process.waitFor(PATIENCE_MS, TimeUnit.MILLISECONDS)).as("'" + String.join(" ", arguments) + "' ends").isTrue();
+            assertThat(process.waitFor(Eventually.SLOWLY.patience().toMillis(), TimeUnit.MILLISECONDS)).as("'" + String.join(" ", arguments) + "' ends").isTrue();
         } finally {
             process.destroyForcibly();
         }
