@@ -63,9 +63,7 @@ final class WindowSize {
         return size;
     }
 
-    /**
-     * Lets the minimum size follow the text, as far as the screen allows. Not every platform then enlarges the window.
-     */
+    /** Lets the minimum size follow the text, as far as the screen allows. */
     private void makeRoomFor(int fontPx) {
         List<Screen> screens = stage.isShowing()
                 ? Screen.getScreensForRectangle(stage.getX(), stage.getY(), stage.getWidth(), stage.getHeight())
@@ -75,22 +73,16 @@ final class WindowSize {
 
     static void makeRoom(Stage stage, int fontPx, Rectangle2D screen) {
         double scale = FontSize.scale(fontPx);
+        double widthBefore = stage.getWidth();
+        double heightBefore = stage.getHeight();
         stage.setMinWidth(Math.min(Math.ceil(SMALLEST.getWidth() * scale), screen.getWidth() - 2 * MARGIN_PX));
         stage.setMinHeight(Math.min(Math.ceil(SMALLEST.getHeight() * scale), screen.getHeight() - 2 * MARGIN_PX));
-        if (stage.isMaximized() || stage.isFullScreen()) {
-            return;
+        // JavaFX has enlarged a window that is too small, towards the right and the bottom.
+        if (stage.getWidth() > widthBefore && stage.getX() + stage.getWidth() > screen.getMaxX()) {
+            stage.setX(screen.getMaxX() - stage.getWidth());
         }
-        if (stage.getWidth() < stage.getMinWidth()) {
-            stage.setWidth(stage.getMinWidth());
-            if (stage.getX() + stage.getWidth() > screen.getMaxX()) {
-                stage.setX(screen.getMaxX() - stage.getWidth());
-            }
-        }
-        if (stage.getHeight() < stage.getMinHeight()) {
-            stage.setHeight(stage.getMinHeight());
-            if (stage.getY() + stage.getHeight() > screen.getMaxY()) {
-                stage.setY(screen.getMaxY() - stage.getHeight());
-            }
+        if (stage.getHeight() > heightBefore && stage.getY() + stage.getHeight() > screen.getMaxY()) {
+            stage.setY(screen.getMaxY() - stage.getHeight());
         }
     }
 

@@ -61,7 +61,8 @@ class ResultCardTest {
         String time = account.time().total();
         String winner = studio.view().nameOf(account.leader());
         assertThat(account.time().lastHeardMs() + account.time().totalMs()).isGreaterThan(2_000);
-        assertThat(studio.text("election-result-detail")).contains(former.name() + " was last heard ");
+        assertThat(TestWindow.call(() -> studio.texts("#" + Tour.RESULT)))
+                .anyMatch(text -> text.contains(former.name() + " was last heard "));
         assertThat(phaseWidths())
                 .as("the suspicion took longest")
                 .allMatch(width -> width <= phaseWidths().get(0));

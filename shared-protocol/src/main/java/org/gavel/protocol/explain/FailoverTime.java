@@ -103,9 +103,14 @@ public record FailoverTime(
 
     /** Returns a sentence about the silence before the first suspicion, or an empty string if it is unknown. */
     public String lastHeard(String former) {
+        return lastHeardMs == UNKNOWN ? "" : lastHeardBriefly(former) + " the first suspicion.";
+    }
+
+    /** Returns a text such as "ember was last heard 1.1 s before", or an empty string. */
+    public String lastHeardBriefly(String former) {
         return lastHeardMs == UNKNOWN
                 ? ""
                 : former + " was last heard " + (mayBeginEarlier ? "up to " : "")
-                        + ElectionAccount.duration(lastHeardMs) + " before the first suspicion.";
+                        + ElectionAccount.duration(lastHeardMs) + " before";
     }
 }

@@ -21,6 +21,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 final class ResultCard {
     private final VBox root;
     private final PhaseBar phases = new PhaseBar();
+    private final Label lastHeard = Labels.shortenable("", "small", "subtle");
     private ResultModel shown;
 
     @FXML
@@ -70,8 +71,7 @@ final class ResultCard {
         if (!result.equals(shown)) {
             shown = result;
             headline.setText(ReadingOrder.leftToRight(result.headline()));
-            detail.setText(ReadingOrder.leftToRight(result.detail().replace('\n', ' ')));
-            detail.getTooltip().setText(detail.getText());
+            lastHeard.setText(ReadingOrder.leftToRight(result.lastHeard()));
             figures.getChildren()
                     .setAll(result.figures().stream().map(ResultCard::figure).toList());
             time.setText(TimeOfDay.toTheSecond(result.atMs()));
@@ -86,11 +86,25 @@ final class ResultCard {
     private void placeFigures() {
         double room =
                 root.getWidth() - root.getInsets().getLeft() - root.getInsets().getRight();
-        boolean fit = phases.prefWidth(-1) + bar.getSpacing() + figures.prefWidth(-1) <= room;
+        double figuresWidth = figures.getChildren().stream()
+                .filter(figure -> figure != lastHeard)
+                .mapToDouble(figure -> bar.getSpacing() + figure.prefWidth(-1))
+                .sum();
+        boolean fit = phases.prefWidth(-1) + figuresWidth <= room;
         Pane line = fit || !phases.isVisible() || room <= 0 ? bar : root;
         if (figures.getParent() != line) {
             line.getChildren().add(figures);
         }
+        // That line has room for the silence, and the detail has then lost its second one.
+        boolean isWithFigures = line == root && !shown.lastHeard().isEmpty();
+        if (!isWithFigures) {
+            figures.getChildren().remove(lastHeard);
+        } else if (lastHeard.getParent() == null) {
+            figures.getChildren().add(lastHeard);
+        }
+        detail.setText(ReadingOrder.leftToRight(
+                (shown.detail().replace('\n', ' ') + (isWithFigures ? "" : " " + shown.lastHeardSentence())).strip()));
+        detail.getTooltip().setText(detail.getText());
     }
 
     private static HBox figure(ResultModel.Figure figure) {

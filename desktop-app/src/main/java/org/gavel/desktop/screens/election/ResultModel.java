@@ -19,11 +19,13 @@ import org.gavel.protocol.wire.Succession;
  *
  * @param headline who failed, and who took over which group
  * @param detail why this node won
+ * @param lastHeard the silence before the failover, or an empty string
  * @param figures the time, the messages and the losses
  * @param phases the parts of that time, in order
  * @param atMs when the winner began to serve
  */
-record ResultModel(String headline, String detail, List<Figure> figures, List<Phase> phases, long atMs) {
+record ResultModel(
+        String headline, String detail, String lastHeard, List<Figure> figures, List<Phase> phases, long atMs) {
     /** One part of the bar, with the style class that colours it. Its time may be {@link Succession#UNKNOWN}. */
     record Phase(String name, long ms, String time, String tone, String tooltip) {}
 
@@ -57,13 +59,13 @@ record ResultModel(String headline, String detail, List<Figure> figures, List<Ph
                 };
         String detail = Stream.of(
                         why(candidates, leader, script.office()),
-                        account.map(known -> known.time().lastHeard(former)).orElse(""),
                         view.higherIds(script).sentence(view::nameOf))
                 .filter(line -> !line.isEmpty())
                 .collect(Collectors.joining("\n"));
         return new ResultModel(
                 headline + ".",
                 detail,
+                account.map(known -> known.time().lastHeardBriefly(former)).orElse(""),
                 summary.map(ResultModel::figures).orElse(List.of()),
                 account.map(known -> phases(known, former, leader)).orElse(List.of()),
                 summary.map(Election::atMs).orElse(script.endedMs()));
@@ -136,11 +138,16 @@ record ResultModel(String headline, String detail, List<Figure> figures, List<Ph
         return leader + " had the highest ID of " + count + " candidates.";
     }
 
+    String lastHeardSentence() {
+        return lastHeard.isEmpty() ? "" : lastHeard + " the first suspicion.";
+    }
+
     /** Returns this result with a line on the handover that has followed it. */
     ResultModel followedBy(String winner, String manager) {
         return new ResultModel(
                 headline,
                 detail + (detail.isEmpty() ? "" : "\n") + winner + " has since handed over to " + manager + ".",
+                lastHeard,
                 figures,
                 phases,
                 atMs);

@@ -219,10 +219,10 @@ class ElectionPlayerTest {
         assertThat(result.detail().lines())
                 .containsExactly(
                         winner + " had the highest ID of 3 candidates.",
-                        view.nameOf(killed) + " was last heard 2.0 s before the first suspicion.",
                         String.join(", ", higher).replaceFirst(", (\\w+)$", " and $1")
                                 + (higher.size() == 1 ? " has a higher ID but was" : " have higher IDs but were")
                                 + " not in this auction.");
+        assertThat(result.lastHeard()).isEqualTo(view.nameOf(killed) + " was last heard 2.0 s before");
         assertThat(result.figures())
                 .extracting(ResultModel.Figure::label)
                 .containsExactly("to take over", "messages", "bids lost");
