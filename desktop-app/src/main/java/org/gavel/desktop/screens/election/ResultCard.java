@@ -1,5 +1,7 @@
 package org.gavel.desktop.screens.election;
 
+import java.util.List;
+import java.util.stream.IntStream;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -72,8 +74,11 @@ final class ResultCard {
             shown = result;
             headline.setText(ReadingOrder.leftToRight(result.headline()));
             lastHeard.setText(ReadingOrder.leftToRight(result.lastHeard()));
+            List<ResultModel.Figure> all = result.figures();
             figures.getChildren()
-                    .setAll(result.figures().stream().map(ResultCard::figure).toList());
+                    .setAll(IntStream.range(0, all.size())
+                            .mapToObj(i -> figure(all.get(i), i < all.size() - 1 ? "," : ""))
+                            .toList());
             time.setText(TimeOfDay.toTheSecond(result.atMs()));
             phases.show(result.phases());
             Visibility.show(!result.phases().isEmpty(), phases);
@@ -107,12 +112,12 @@ final class ResultCard {
         detail.getTooltip().setText(detail.getText());
     }
 
-    private static HBox figure(ResultModel.Figure figure) {
+    private static HBox figure(ResultModel.Figure figure, String separator) {
         Label value = Labels.untruncated(figure.value(), "small", "strong");
         if (!figure.tone().isEmpty()) {
             value.getStyleClass().add(figure.tone());
         }
-        HBox box = new HBox(value, Labels.untruncated(figure.label(), "small"));
+        HBox box = new HBox(value, Labels.untruncated(figure.label() + separator, "small"));
         box.getStyleClass().add("result-figure");
         return box;
     }

@@ -124,7 +124,8 @@ final class HandoutParts {
                         + " Heartbeats, probes, pre-votes, acknowledgements, the no-op, and requests and promises beyond the quorum are left out"
                         + (missing > 0 ? ", and so are the messages whose events are missing." : ".");
         parts.add(text(
-                (caption + " "
+                (caption
+                                + " The times are the winner's, whose election begins with the first token that it sends or receives. "
                                 + handout.account()
                                         .time()
                                         .lastHeard(
