@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.monitor.MonitorJson;
@@ -71,6 +72,21 @@ class ElectionRecorderTest {
         Message token =
                 new Message.Token(new ViewId(wide, 1L << 40, 1L << 30), 1L << 40, FORMER, FORMER, 200, wide, trail);
         assertThat(new MessageCodec().encode(1, token)).hasSizeLessThan(DatagramCodec.WHOLE_MESSAGE_BYTES_MAX);
+    }
+
+    /**
+     * The token still says that the leader acted 100 ms ago, because its time on the network is in none of its ages.
+     */
+    @Test
+    void shouldKeepTheTimeOfALapThatTakesLongerThanTheSilenceBeforeIt() {
+        SimulatedNetwork network = new SimulatedNetwork(1);
+        ElectionTally tally = new ElectionTally(network.newHost("amber"));
+        tally.onAttempt(2);
+        network.run(3_400);
+
+        tally.onCause(failed(CRASH, 50, 100), 1);
+
+        assertThat(List.of(tally.ageMs(), tally.joinedAgoMs())).containsOnly(3_400L);
     }
 
     @Test

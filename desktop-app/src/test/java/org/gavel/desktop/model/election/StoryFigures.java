@@ -71,6 +71,14 @@ record StoryFigures(StoryTruth truth, boolean isLossy) {
         assertThat(candidates(told, ownMs, nominatedMs))
                 .as(() -> "the winner joined at " + joinedMs + ": " + describe(told))
                 .contains(joinedMs);
+        steps(told)
+                .filter(one -> one.event().is(TraceKind.TOKEN_SENT)
+                        && one.event().node().equals(told.leader())
+                        && one.atMs() <= nominatedMs)
+                .reduce((first, second) -> second)
+                .ifPresent(lap -> assertThat(joinedMs)
+                        .as(() -> "the winning lap is part of " + describe(told))
+                        .isLessThanOrEqualTo(lap.atMs()));
         long beganMs = joinedMs - time.suspicionMs();
         if (told.cause().isFailure()) {
             assertThat(Stream.concat(

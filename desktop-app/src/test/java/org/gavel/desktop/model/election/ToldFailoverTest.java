@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.gavel.desktop.model.Election;
 import org.gavel.node.verification.simulation.SimulatedClient;
@@ -25,7 +24,6 @@ class ToldFailoverTest {
     private static final String LAMP = "lamp-1";
     private static final int NODES = 7;
     private static final long TICK_MS = 100;
-    private static final long HOP_NS = TimeUnit.MILLISECONDS.toNanos(40);
 
     private final World world = new World(1, WorldSettings.DEFAULTS.withLasting(true));
     private final ElectionAccounts accounts = new ElectionAccounts();
@@ -136,24 +134,6 @@ class ToldFailoverTest {
         assertThat(sent)
                 .filteredOn(event -> event.protocol().equals("election") && event.isSending())
                 .hasSize(account.messages());
-    }
-
-    @Test
-    void shouldTimeAnElectionWhoseLapTakesLongerThanTheSilenceBeforeIt() {
-        world.traces(event -> {
-            if (event.is(TraceKind.STARTED)) {
-                world.network().faults(world.network().faults().withDelayNs(HOP_NS, HOP_NS));
-            }
-        });
-        SimulatedNode manager = world.manager();
-        world.network().onSend(sent -> sent.from() == manager.host(), sent -> world.in(1, manager::kill));
-        run(8_000);
-
-        ElectionAccount account = explain(event -> true);
-
-        long lapMs = (NODES - 1) * TimeUnit.NANOSECONDS.toMillis(HOP_NS);
-        assertThat(account.time().electionMs()).isGreaterThanOrEqualTo(lapMs);
-        assertThat(account.phases().electionMs()).isGreaterThanOrEqualTo(lapMs);
     }
 
     @Test
