@@ -13,9 +13,8 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * The time of the app's tests. It passes only while a test says so or waits for something, and it stands still while
- * one of the app's threads is working, so a slow machine shows the same as a fast one. Each test class gets a new
- * clock.
+ * The time of the app's tests. It passes only while a test says so or waits for something, and it is paused while one
+ * of the app's threads is working, so a slow machine shows the same as a fast one. Each test class gets a new clock.
  */
 public final class VirtualTime implements AfterAllCallback {
     /** The names of the app's threads that compute or use files. */

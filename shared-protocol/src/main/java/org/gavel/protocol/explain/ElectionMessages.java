@@ -177,7 +177,7 @@ public record ElectionMessages(Map<Uid, Part> ring, List<ElectionMessage> all, b
         return (int) all.stream().filter(ElectionMessage::isMissing).count();
     }
 
-    /** Returns the number of messages as it is told, such as "9" or "at least 48". */
+    /** Returns the number of messages in words, such as "9" or "at least 48". */
     public String figure() {
         return (isWhole ? "" : "at least ") + all.size();
     }

@@ -74,7 +74,7 @@ public record FailoverTime(
         return mayBeginEarlier || mayEndLater;
     }
 
-    /** Returns the whole time as it is told, such as "66 ms" or "at least 3.4 s". */
+    /** Returns the whole time in words, such as "66 ms" or "at least 3.4 s". */
     public String total() {
         return text(totalMs, isLowerBound());
     }
