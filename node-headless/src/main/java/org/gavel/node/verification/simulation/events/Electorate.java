@@ -33,9 +33,6 @@ final class Electorate {
     /** The epoch of the continuation that has given each of these computers up, or has followed its removal. */
     private final Map<SimulatedComputer, Long> givenUpInEpoch = new HashMap<>();
 
-    /** The computers that were given up only by a continuation that ranks below an earlier one. */
-    private final Set<SimulatedComputer> givenUpByLoser = new LinkedHashSet<>();
-
     private long highestContinuationEpoch;
     private int changes;
 
@@ -50,21 +47,18 @@ final class Electorate {
         changes++;
     }
 
+    /** Returns true if a continuation with this epoch ranks below an earlier one, which may overrule its removals. */
+    boolean isOutranked(long epoch) {
+        return EpochGeneration.isHigher(highestContinuationEpoch, epoch);
+    }
+
     void onGivenUp(SimulatedComputer computer, long epoch) {
-        if (EpochGeneration.isHigher(highestContinuationEpoch, epoch) && !computer.isRemoved()) {
-            givenUpByLoser.add(computer);
-        }
         highestContinuationEpoch = Math.max(highestContinuationEpoch, epoch);
         givenUpInEpoch.put(computer, epoch);
         // A voter that loses this continuation may join a history in which computers removed earlier still vote.
         goneAtMs.keySet().stream()
                 .filter(SimulatedComputer::isRemoved)
                 .forEach(gone -> givenUpInEpoch.putIfAbsent(gone, epoch));
-    }
-
-    /** Returns true if an earlier continuation, which still lists the computer, may overrule its removal. */
-    boolean wasGivenUpByLoser(SimulatedComputer computer) {
-        return givenUpByLoser.contains(computer);
     }
 
     /**

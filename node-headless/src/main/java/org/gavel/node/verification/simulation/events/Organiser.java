@@ -197,8 +197,7 @@ final class Organiser {
                     .recover(Links.RING_GROUP)
                     .orElseThrow()
                     .promisedEpoch();
-            removed.forEach(computer -> venue.electorate().onGivenUp(computer, epoch));
-            removed.forEach(SimulatedComputer::markAsRemoved);
+            removed.forEach(computer -> computer.markAsGivenUp(epoch));
             venue.electorate().onRecovery();
         } else if (writer.isAlive() && venue.world().nowMs() < deadlineMs) {
             venue.world().in(WRITER_LOOK_MS, () -> markOnceWritten(writer, removed, deadlineMs));

@@ -97,6 +97,8 @@ final class SimulatedComputer {
     private boolean removed;
     /** Whether it was removed before it knew that it was listed, so that it still asks to join. */
     private boolean removedWhileAsking;
+    /** Whether its only removal so far is by a continuation that ranks below an earlier one, which still lists it. */
+    private boolean givenUpByLoser;
 
     private boolean rejoining;
     private boolean listed;
@@ -409,13 +411,20 @@ final class SimulatedComputer {
 
     /** Returns true if it was removed, but may rightly be listed again without anybody doing anything. */
     boolean mayReturn() {
-        return removed
-                && (removedWhileAsking
-                        || world.mayHaveTwoHistories()
-                        || venue.electorate().wasGivenUpByLoser(this));
+        return removed && (removedWhileAsking || world.mayHaveTwoHistories() || givenUpByLoser);
+    }
+
+    /** Notes that the continuation with this epoch has given the computer up. */
+    void markAsGivenUp(long epoch) {
+        boolean mayBeOverruled =
+                (!removed || givenUpByLoser) && venue.electorate().isOutranked(epoch);
+        venue.electorate().onGivenUp(this, epoch);
+        markAsRemoved();
+        givenUpByLoser = mayBeOverruled;
     }
 
     void markAsRemoved() {
+        givenUpByLoser = false;
         removedWhileAsking = role == ComputerRole.JOINING && !listed;
         rejoining = false;
         removed = true;

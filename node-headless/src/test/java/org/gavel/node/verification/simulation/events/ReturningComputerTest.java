@@ -13,6 +13,7 @@ import org.gavel.node.verification.simulation.MachineFault;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.CopyStatus;
+import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.web.Computer;
@@ -341,5 +342,20 @@ class ReturningComputerTest {
 
         evening.venue.losses().judge();
         evening.assertWorks(restored, 10_000);
+    }
+
+    /** The simulator lets a computer return only if nothing but an outranked continuation has removed it. */
+    @Test
+    void shouldNotExcuseALaterRemovalOfAComputerThatAnOutrankedContinuationGaveUp() {
+        Evening evening = Evening.on(3, 1);
+        long lower = EpochGeneration.above(1, 0);
+        long higher = EpochGeneration.above(lower, 0);
+        SimulatedComputer computer = evening.desks.get(2);
+        evening.desks.get(1).markAsGivenUp(higher);
+
+        computer.markAsGivenUp(lower);
+        assertThat(computer.mayReturn()).isTrue();
+        computer.markAsRemoved();
+        assertThat(computer.mayReturn()).isFalse();
     }
 }
