@@ -17,16 +17,22 @@ class WarmUpIT {
     Path folder;
 
     @ParameterizedTest
-    @CsvSource({"-XX:TieredStopAtLevel=4, true", "-XX:TieredStopAtLevel=1, false"})
-    void shouldWarmUpBeforeItIsReadyUnlessItHasOnlyTheQuickCompiler(String flag, boolean warmsUp) throws Exception {
+    @CsvSource({
+        "-XX:TieredStopAtLevel=4, true, true",
+        "-XX:TieredStopAtLevel=1, true, false",
+        "-XX:TieredStopAtLevel=1, false, false"
+    })
+    void shouldWarmUpBeforeItIsReadyUnlessItHasOnlyTheQuickCompiler(String flag, boolean launcherTells, boolean warmsUp)
+            throws Exception {
         String port = String.valueOf(NodeProcesses.freePort());
-        Process node = JvmLauncher.of(System.getProperty("gavel.nodeJar"))
+        ProcessBuilder prepared = JvmLauncher.of(System.getProperty("gavel.nodeJar"))
                 .detached(
                         List.of(flag, "-Xlog:class+load:file=classes.log"),
                         List.of("node", "--exit-with-parent", "--listen", "0", "--port", port),
                         folder)
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
+                .redirectError(ProcessBuilder.Redirect.DISCARD);
+        prepared.command().removeIf(option -> !launcherTells && option.startsWith("-Dgavel.optimises="));
+        Process node = prepared.start();
         try {
             assertThat(node.inputReader().readLine()).startsWith("ready ");
             String classes = Files.readString(folder.resolve("classes.log"));

@@ -68,11 +68,13 @@ public final class JvmFlags {
     /** Every JVM takes options from these environment variables. */
     private static final List<String> VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
+    private static final String OPTIMISES = "gavel.optimises";
+    private static final String HIGHEST_COMPILER = "-XX:TieredStopAtLevel=";
     private static final String DEBUGGER = "-(agentlib:|Xrun)jdwp\\S*";
     private static final String HEAP_LIMIT = "-(Xmx|XX:MaxRAM|XX:MaxHeapSize).*";
     private static final String TUNING =
             "-Xm[snx].*|-XX:(Initial|Min|Max)?(RAM|Heap|New|Metaspace|Tiered).*|-XX:\\+Use\\w+GC";
-    private static final List<String> CHOICES = List.of("-XX:\\+Use\\w+GC", "-XX:TieredStopAtLevel=.*");
+    private static final List<String> CHOICES = List.of("-XX:\\+Use\\w+GC", HIGHEST_COMPILER + ".*");
 
     private JvmFlags() {}
 
@@ -102,11 +104,14 @@ public final class JvmFlags {
         return ManagementFactory.getRuntimeMXBean().getInputArguments();
     }
 
-    /** Returns the options on this JVM's command line, except for a debugger, whose port is taken. */
+    /**
+     * Returns the options on this JVM's command line, except for a debugger, whose port is taken, and its
+     * {@link #describingCompiler}.
+     */
     public static List<String> typed() {
         List<String> flags = new ArrayList<>(given());
         inherited(System.getenv()).forEach(flags::remove);
-        flags.removeIf(flag -> flag.matches(DEBUGGER));
+        flags.removeIf(flag -> flag.matches(DEBUGGER) || flag.startsWith("-D" + OPTIMISES + "="));
         return flags;
     }
 
@@ -128,13 +133,25 @@ public final class JvmFlags {
         return isTuned(given) ? List.of() : NODE;
     }
 
-    /**
-     * Returns whether this JVM uses the optimising compiler. HotSpot describes itself as "emulated-client" when it has
-     * only the quick one. Asking for {@link #given} would slow the start.
-     */
+    /** Returns whether this JVM uses the optimising compiler. A launcher says so, because {@link #given} is slow. */
     public static boolean optimises() {
-        String mode = System.getProperty("java.vm.info", "");
-        return !mode.contains("emulated-client") && !mode.contains("interpreted");
+        String said = System.getProperty(OPTIMISES);
+        return said == null ? optimises(given()) : Boolean.parseBoolean(said);
+    }
+
+    /** Of several options that choose the compiler, the last one counts. */
+    static boolean optimises(List<String> flags) {
+        return !flags.contains("-Xint")
+                && flags.stream()
+                        .filter(flag -> flag.startsWith(HIGHEST_COMPILER))
+                        .reduce((earlier, later) -> later)
+                        .map(flag -> flag.equals(HIGHEST_COMPILER + "4"))
+                        .orElse(true);
+    }
+
+    /** Returns the option that tells a JVM with these options whether it {@link #optimises()}. */
+    static String describingCompiler(List<String> flags) {
+        return "-D" + OPTIMISES + "=" + optimises(flags);
     }
 
     public static boolean limitsHeap(List<String> given) {

@@ -87,6 +87,8 @@ public record JvmLauncher(String classPath, String mainClass, List<String> flags
         List<String> chosen = new ArrayList<>(JvmFlags.inherited(System.getenv()));
         chosen.addAll(flags);
         List<String> further = new ArrayList<>(JvmFlags.beside(chosen, wanted));
+        chosen.addAll(further);
+        further.add(JvmFlags.describingCompiler(chosen));
         further.add("-D" + ENCODED + "=true");
         ProcessBuilder process = new ProcessBuilder(new ArrayList<>(
                 command(further, arguments.stream().map(JvmLauncher::encode).toList())));

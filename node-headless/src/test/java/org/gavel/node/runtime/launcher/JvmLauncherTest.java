@@ -89,4 +89,22 @@ class JvmLauncherTest {
                     .containsSubsequence("--enable-native-access=ALL-UNNAMED", "-cp");
         }
     }
+
+    @Test
+    void shouldTellANewJvmWhetherItOptimises() {
+        JvmLauncher plain = JvmLauncher.of("gavel.jar");
+        JvmLauncher tuned = plain.withFlags(List.of("-XX:TieredStopAtLevel=4"));
+
+        assertThat(plain.process(JvmFlags.EVENT_NODE, List.of()).command()).contains("-Dgavel.optimises=false");
+        assertThat(tuned.process(JvmFlags.EVENT_NODE, List.of()).command()).contains("-Dgavel.optimises=true");
+    }
+
+    @Test
+    void shouldReadTheCompilerFromTheOptions() {
+        assertThat(JvmFlags.optimises(JvmFlags.NODE)).isTrue();
+        assertThat(JvmFlags.optimises(JvmFlags.DEMO_NODE)).isFalse();
+        assertThat(JvmFlags.optimises(List.of("-Xint"))).isFalse();
+        assertThat(JvmFlags.optimises(List.of("-XX:TieredStopAtLevel=1", "-XX:TieredStopAtLevel=4")))
+                .isTrue();
+    }
 }
