@@ -91,7 +91,7 @@ public final class LocalChecks {
                 .isPresent()) {
             problems.add(notAdmitted());
         } else if (Wsl.isCutOff() && !folder.bind().equals(EventNetwork.LOOPBACK)) {
-            problems.add(Wsl.ADVICE);
+            problems.add(Wsl.NAT.advice());
         }
         if (folder.runsEarlierVersion()) {
             problems.add(EARLIER_VERSION);
@@ -131,11 +131,14 @@ public final class LocalChecks {
 
     static String notAdmitted() {
         if (Wsl.isCutOff()) {
-            return "The event has not admitted this computer. " + Wsl.ADVICE;
+            return "The event has not admitted this computer. " + Wsl.NAT.advice();
         }
         return "The event has not admitted this computer yet. If the event is paused, end the pause first, as the list"
-                + " of its computers advises. Otherwise "
-                + Firewalls.advice(Computer.Platform.current(), "this computer") + ".";
+                + " of its computers advises. "
+                + Wsl.current()
+                        .map(Wsl::advice)
+                        .orElseGet(() ->
+                                "Otherwise " + Firewalls.advice(Computer.Platform.current(), "this computer") + ".");
     }
 
     /** Returns the cause and the remedy of a node's problem, or an empty string if there is none. */

@@ -210,11 +210,11 @@ class SavedEventsTest {
             assumeThat(Path.of("/sys/class/net/loopback0")).doesNotExist();
             service.lock();
             folder.report(new ServiceState(ServiceState.Phase.RUNNING, "lan", true, NodeProblem.NONE, false));
-            assertThat(LocalChecks.problems(folder)).contains(Wsl.ADVICE);
-            assertThat(LocalChecks.notAdmitted()).contains(Wsl.ADVICE).doesNotContain("firewall");
+            assertThat(LocalChecks.problems(folder)).contains(Wsl.NAT.advice());
+            assertThat(LocalChecks.notAdmitted()).contains(Wsl.NAT.advice()).doesNotContain("firewall");
 
             System.setProperty("os.version", "4.4.0-19041-Microsoft");
-            assertThat(LocalChecks.problems(folder)).doesNotContain(Wsl.ADVICE);
+            assertThat(LocalChecks.problems(folder)).doesNotContain(Wsl.NAT.advice());
         } finally {
             System.setProperty("os.version", kernel);
         }

@@ -42,9 +42,9 @@ class NetworksIT {
         }
     }
 
-    /** WSL 2 shows in the kernel's version, and its mirrored mode in an interface that has no address. */
+    /** WSL 2 shows in the kernel's version, and its other modes in an interface that has no address. */
     @Test
-    void shouldNameWslAsTheCauseUnlessItMirrorsTheNetwork() throws Exception {
+    void shouldNameWslAsTheCauseWithTheRemedyOfItsMode() throws Exception {
         List<String> wsl = List.of("-Dos.version=6.6.87.2-microsoft-standard-WSL2");
         String status = "status --bind lan --timeout 1s";
         try (VirtualLan lan = VirtualLan.orSkip(home)) {
@@ -59,9 +59,10 @@ class NetworksIT {
             assertThat(lan.start(1, wsl, "status --timeout 1s").ended().err()).doesNotContain("WSL");
 
             lan.ip(1, "link add loopback0 type veth peer name nowhere");
-            assertThat(lan.start(1, wsl, status).ended().err())
-                    .contains("firewall")
-                    .doesNotContain("WSL");
+            for (String command : List.of(status, "clusters --bind lan --port 46000")) {
+                assertThat(lan.start(1, wsl, command).ended().err())
+                        .contains("WSL 2", "mirrored mode", "Hyper-V firewall");
+            }
         }
     }
 

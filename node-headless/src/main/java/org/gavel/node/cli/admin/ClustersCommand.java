@@ -60,9 +60,9 @@ public final class ClustersCommand implements Callable<Integer> {
         if (searched.isLoopback()) {
             return " of this machine; use --bind lan to search the network";
         }
-        return Wsl.isCutOff()
-                ? ". " + Wsl.ADVICE
-                : "; if a firewall or the network drops broadcasts, name a machine with --peer HOST";
+        return Wsl.current()
+                .map(wsl -> ". " + wsl.advice())
+                .orElse("; if a firewall or the network drops broadcasts, name a machine with --peer HOST");
     }
 
     private void print(List<ClusterListing> found) {

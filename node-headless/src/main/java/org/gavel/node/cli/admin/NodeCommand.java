@@ -228,7 +228,7 @@ public final class NodeCommand extends BoundedCommand {
             context.lines().err(bind.choice());
         }
         if (!bind.isLoopback() && Wsl.isCutOff()) {
-            context.lines().err(Wsl.ADVICE);
+            context.lines().err(Wsl.NAT.advice());
         }
         // A person or a service's log reads the status lines. A program that starts nodes queries them instead.
         boolean status = context.interactive() || !exitWithParent;

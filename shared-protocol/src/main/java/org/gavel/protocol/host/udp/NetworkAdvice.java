@@ -1,6 +1,7 @@
 package org.gavel.protocol.host.udp;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.gavel.protocol.identity.Address;
 
@@ -28,8 +29,10 @@ final class NetworkAdvice {
         }
         String searched = " Gavel searched on the network interface " + bind.card() + " ("
                 + bind.local().getHostAddress() + ")";
-        if (Wsl.isCutOff()) {
-            return searched + (peers.isEmpty() ? "" : " and tried " + peerList) + ". " + Wsl.ADVICE;
+        Optional<Wsl> wsl = Wsl.current();
+        if (wsl.isPresent()) {
+            return searched + (peers.isEmpty() ? "" : " and tried " + peerList) + ". "
+                    + wsl.get().advice();
         }
         String ports = "UDP ports " + ports(settings.discoveryPort());
         String choice = bind.choice().isEmpty() ? "" : " " + bind.choice() + ".";
