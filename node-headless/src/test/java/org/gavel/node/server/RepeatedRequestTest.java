@@ -10,12 +10,12 @@ import org.gavel.node.server.manager.StartAuctionService;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.host.simulation.SimulatedHost;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a request that is retried after a lost reply is either carried out once or refused permanently. */
 class RepeatedRequestTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
 
     @Test
     void shouldAnswerEachOfTwoOperatorsWhoReleaseAnItem() {
@@ -47,7 +47,7 @@ class RepeatedRequestTest {
 
         assertThat(cluster.refusal(lamp))
                 .isEqualTo(
-                        "an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 2 are free; start more nodes");
+                        "an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 2 are free; if nodes are still starting, try again in a moment; otherwise start more nodes");
         cluster.run(5_000);
         assertThat(cluster.state().directory().auctions())
                 .as("auctions unknown to their seller")
@@ -94,7 +94,7 @@ class RepeatedRequestTest {
 
         assertThat(cluster.refusal(lamp))
                 .isEqualTo(
-                        "an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 2 are free; start more nodes");
+                        "an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 2 are free; if nodes are still starting, try again in a moment; otherwise start more nodes");
         cluster.run(5_000);
         assertThat(cluster.state().directory().auctions())
                 .as("auctions unknown to their seller")

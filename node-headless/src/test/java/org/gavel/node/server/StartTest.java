@@ -20,15 +20,15 @@ import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** How an auction begins, or does not: claims, assignments, lapses, and the operator's release (protocol.md section 8). */
 class StartTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
 
     @Test
     void shouldGiveTwoStartsAtOnceDifferentNodes() {
@@ -287,7 +287,7 @@ class StartTest {
     @Test
     void shouldNameWhatIsMissingWhenTooFewNodesAreIdle() {
         cluster.start(3).settle();
-        assertThat(cluster.refusal(cluster.start("sela", "lamp"))).isEqualTo("an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 2 are free; start more nodes");
+        assertThat(cluster.refusal(cluster.start("sela", "lamp"))).isEqualTo("an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 2 are free; if nodes are still starting, try again in a moment; otherwise start more nodes");
     }
 
     /** Whoever types 'start' in the seconds after the nodes' ready lines has done nothing wrong. */
@@ -305,7 +305,7 @@ class StartTest {
     void shouldSayWhoIsThereWhenNobodyElseComesInTime() {
         cluster.start(1).settle();
 
-        assertThat(cluster.refusal(cluster.start("sela", "lamp"))).isEqualTo("auctions start once the ring has had 3 members; it has 1 (amber); start 2 more, or use --founders");
+        assertThat(cluster.refusal(cluster.start("sela", "lamp"))).isEqualTo("auctions start once the ring has had 3 members; it has 1 (amber); if nodes are still starting, try again in a moment; otherwise start 2 more, or use --founders");
     }
 
     @Test
@@ -330,7 +330,7 @@ class StartTest {
     @Test
     void shouldInsistOnThreeFollowersWhereTheOperatorDoes() {
         cluster.minFollowers(3).start(4).settle();
-        assertThat(cluster.refusal(cluster.start("sela", "lamp"))).isEqualTo("an auction needs at least 4 idle nodes (1 auctioneer and 3 followers), but 3 are free; start more nodes");
+        assertThat(cluster.refusal(cluster.start("sela", "lamp"))).isEqualTo("an auction needs at least 4 idle nodes (1 auctioneer and 3 followers), but 3 are free; if nodes are still starting, try again in a moment; otherwise start more nodes");
     }
 
     @Test
@@ -340,7 +340,7 @@ class StartTest {
 
         assertThat(cluster.refusal(cluster.start("tove", "lamp"))).as("more nodes would not help").isEqualTo("item 'lamp' belongs to auction lamp-1; join that one");
         assertThat(cluster.refusal(cluster.start("tove", "unicorn"))).isEqualTo("there is no item 'unicorn'; 'list' shows what can be auctioned");
-        assertThat(cluster.refusal(cluster.start("tove", "sextant"))).isEqualTo("an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 0 are free; start more nodes, or try again when an auction is over");
+        assertThat(cluster.refusal(cluster.start("tove", "sextant"))).isEqualTo("an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 0 are free; if nodes are still starting, try again in a moment; otherwise start more nodes, or wait until an auction is over");
     }
 
     /** No entry of the ring's log holds such a name: its nodes would wait for it for ever. */

@@ -23,7 +23,8 @@ public final class Founding {
         }
         String names = NodeSummary.joinNames(
                 ring.view().nodes().stream().map(NodeRef::name).toList());
-        return what + " once the ring has had " + founders + " members; it has " + members + " (" + names + "); start "
-                + (founders - members) + " more, or use --founders";
+        return what + " once the ring has had " + founders + " members; it has " + members + " (" + names
+                + "); if nodes are still starting, try again in a moment; otherwise start " + (founders - members)
+                + " more, or use --founders";
     }
 }

@@ -140,8 +140,9 @@ final class LabStaffing implements RingStaffing {
                 .directory()
                 .startRefusal(start)
                 .orElse("an auction needs at least " + (1 + followers) + " idle nodes (1 auctioneer and " + followers
-                        + " followers), but " + free + (free == 1 ? " is" : " are") + " free; start more nodes"
-                        + (isAnyBusy ? ", or try again when an auction is over" : ""));
+                        + " followers), but " + free + (free == 1 ? " is" : " are")
+                        + " free; if nodes are still starting, try again in a moment; otherwise start more nodes"
+                        + (isAnyBusy ? ", or wait until an auction is over" : ""));
     }
 
     @Override

@@ -232,7 +232,7 @@ class SaleCommandsTest {
             sale hall-1: 3 lots, live; 'clerk hall-1' lets you run it
             ! READING
             $ sell FILE --way live --name lobby --as clara
-            ! an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 0 are free; start more nodes, or try again when an auction is over
+            ! an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 0 are free; if nodes are still starting, try again in a moment; otherwise start more nodes, or wait until an auction is over
             [4]
             $ clerk hall-1 end --as clara
             ! lot 1 is open; enter 'sold' or 'passed' first
