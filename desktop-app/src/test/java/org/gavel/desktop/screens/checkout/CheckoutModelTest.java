@@ -12,14 +12,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.gavel.desktop.screens.checkout.BillView.Balance;
 import org.gavel.desktop.screens.checkout.CheckoutModel.GuestRow;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.node.catalogue.lots.LotsFile;
+import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
+import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.GuestContacts;
 import org.junit.jupiter.api.BeforeEach;
@@ -249,5 +253,19 @@ class CheckoutModelTest {
         assertThat(preview.isEmpty()).isTrue();
         assertThat(preview.text()).contains("number the guests");
         assertThat(preview.numbered().text()).startsWith("3 guests: Ada (2), Ben (1), Tove (3)");
+    }
+
+    @Test
+    void shouldShowTheNumbersOfTicketsOnTheirLine() {
+        SaleResult.Bid ada = new SaleResult.Bid(Bidder.inTheRoom("fair", 7, "Ada"), 5_00);
+        SaleResult.Lot[] tickets = Stream.of("2/1", "2/3")
+                .map(number -> new SaleResult.Lot(
+                        number, "Ticket", "", SaleResult.State.SOLD, "", ada, null, 1, 0, true, 0, ""))
+                .toArray(SaleResult.Lot[]::new);
+        Ledger ledger = new FakeLedger(sale("fair", "€", tickets)).ledger();
+
+        assertThat(BillView.of(ledger, ledger.guest("Ada")).lines())
+                .extracting(BillView.Line::item)
+                .containsExactly("2 × Ticket · No. 2/1, 2/3");
     }
 }

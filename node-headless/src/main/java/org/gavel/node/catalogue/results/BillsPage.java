@@ -141,12 +141,16 @@ public final class BillsPage {
                                     ? ""
                                     : group(single ? words.text("print.bill.singles") : row.saleTitle(), columns))
                     .append(line(
-                            bill, item.lot(), item.title(), columns.stream().map(one -> one.ofLot.apply(item))));
+                            bill,
+                            item.lot(),
+                            isolated(item.title()) + numbers(item),
+                            columns.stream().map(one -> one.ofLot.apply(item))));
             lastSale = sale;
         }
         table.append(bill.extras().isEmpty() ? "" : group(words.text("bill.extras"), columns));
         for (Bill.Extra extra : bill.extras()) {
-            table.append(line(bill, "", extra.title(), columns.stream().map(one -> one.ofExtra.apply(extra))));
+            table.append(
+                    line(bill, "", isolated(extra.title()), columns.stream().map(one -> one.ofExtra.apply(extra))));
         }
         return table.append("</tbody></table>\n").toString();
     }
@@ -155,9 +159,14 @@ public final class BillsPage {
         return "<tr class=\"group\"><th colspan=\"" + (2 + columns.size()) + "\">" + isolated(title) + "</th></tr>\n";
     }
 
+    private String numbers(BillItem item) {
+        String numbers = item.numbers().stream().map(PrintedPage::isolated).collect(Collectors.joining(", "));
+        return numbers.isEmpty() ? "" : " · " + words.html("bill.numbers", "numbers", numbers);
+    }
+
     /** An amount that is null leaves its cell empty. */
-    private String line(Bill bill, String lot, String title, Stream<Long> amounts) {
-        return "<tr><td class=\"lot\">" + isolated(lot) + "</td><td>" + isolated(title) + "</td>"
+    private String line(Bill bill, String lot, String titleHtml, Stream<Long> amounts) {
+        return "<tr><td class=\"lot\">" + isolated(lot) + "</td><td>" + titleHtml + "</td>"
                 + amounts.map(cents -> "<td class=\"n\">"
                                 + (cents == null ? "" : words.amounts().number(cents, bill.currency())) + "</td>")
                         .collect(Collectors.joining())

@@ -229,6 +229,21 @@ class DeskCommandsTest {
     }
 
     @Test
+    void shouldGiveAPurchaseTheSameNumberOnTheBillAndInTheWorkbook() throws IOException {
+        sellATicket();
+
+        desk.run("results --save @results.xlsx --bills @bills.html");
+
+        assertThat(folder.resolve("bills.html")).content().containsPattern("No\\. <bdi>4/1<");
+        try (ReadableWorkbook book =
+                new ReadableWorkbook(folder.resolve("results.xlsx").toFile())) {
+            assertThat(book.getFirstSheet().read())
+                    .extracting(row -> row.getCellText(0))
+                    .contains("4/1");
+        }
+    }
+
+    @Test
     void shouldVoidAPurchaseInARunningSale() throws IOException {
         sellATicket();
 
