@@ -89,7 +89,9 @@ final class EventSaleList extends VBox {
         } else if (amounts.isEmpty()) {
             total.setText(ended ? "Nothing was sold" : "Nothing sold yet");
         } else {
-            total.setText(LedgerModel.list(Amount.totals(amounts.stream())) + (ended ? " in total" : " so far"));
+            total.setText(LedgerModel.list(Amount.totals(amounts.stream()))
+                    + (ended ? " in total" : " so far")
+                    + (EventTotals.hasPremiums(source.ledger()) ? ", without premiums" : ""));
         }
     }
 }

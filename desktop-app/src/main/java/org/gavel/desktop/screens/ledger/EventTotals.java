@@ -55,6 +55,11 @@ public record EventTotals(String raised, String goal, double progress, String le
                 Integer.toString(ledger.guests().size()));
     }
 
+    /** Returns true if a bill has a buyer's premium, so that a total must say whether it includes them. */
+    public static boolean hasPremiums(Ledger ledger) {
+        return ledger.grandTotals().stream().anyMatch(total -> total.premiumCents() != 0);
+    }
+
     /** Returns a sale's corrected prices and its leading bids together, without premiums. */
     public static Optional<Amount> ofSale(Ledger ledger, SaleSummary sale) {
         Stream<Amount> sold = ledger.rows().stream()

@@ -132,6 +132,9 @@ public final class OverviewScreen implements Screen {
     private Label raised;
 
     @FXML
+    private Label raisedCaption;
+
+    @FXML
     private Label goal;
 
     @FXML
@@ -281,6 +284,8 @@ public final class OverviewScreen implements Screen {
 
     private void showTotals(EventTotals totals, String placeholder) {
         raised.setText(totals.raised());
+        raisedCaption.setText(
+                source.isLoaded() && EventTotals.hasPremiums(source.ledger()) ? "raised, with premiums" : "raised");
         String target = totals.goal().isEmpty() ? "" : "Goal " + totals.goal();
         goal.setText(totals.equals(EventTotals.UNKNOWN) ? placeholder : target);
         progress.setProgress(totals.progress());
