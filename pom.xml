@@ -155,9 +155,10 @@
       </properties>
     </profile>
     <profile>
-      <!-- Adds the tests that are tagged "ci". -->
+      <!-- Adds the tests that are tagged "ci". Warnings fail only here and in 'release', because a user's JDK may have new ones. -->
       <id>ci</id>
       <properties>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
         <gavel.excludedTags>release</gavel.excludedTags>
       </properties>
     </profile>
@@ -165,6 +166,7 @@
       <!-- Adds the tests that are tagged "ci" or "release", and runs the seeded tests with all their seeds. -->
       <id>release</id>
       <properties>
+        <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
         <gavel.exhaustive>true</gavel.exhaustive>
         <gavel.excludedTags/>
         <gavel.testJit/>
@@ -194,7 +196,6 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all,-processing,-serial</arg>
-              <arg>-Werror</arg>
               <!-- Else the first run of every sentence links code for it, which is most of what a first take-over does. -->
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
@@ -340,6 +341,7 @@
           </executions>
         </plugin>
         <plugin><artifactId>maven-shade-plugin</artifactId><version>3.6.0</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
         <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><artifactId>maven-enforcer-plugin</artifactId><version>3.6.1</version></plugin>
@@ -397,7 +399,7 @@
             <configuration>
               <rules>
                 <requireJavaVersion><version>[17,)</version><message>Gavel needs Java 17 or newer.</message></requireJavaVersion>
-                <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
+                <requireMavenVersion><version>[3.6.3,)</version><message>Gavel needs Maven 3.6.3 or newer, because the plugins of its build do.</message></requireMavenVersion>
               </rules>
             </configuration>
           </execution>

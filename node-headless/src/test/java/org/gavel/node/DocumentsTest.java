@@ -18,8 +18,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks that the pages, headings, protocol sections, decisions and tests that documents and comments cite exist. */
+/**
+ * Checks that the pages, headings, protocol sections, decisions and tests that documents and comments cite exist, and
+ * that the manual's commands suit every shell.
+ */
 class DocumentsTest {
     private static final Set<String> ENDINGS = Set.of("md", "java", "fxml", "css", "xml", "txt", "run");
     private static final Pattern LINK = Pattern.compile("]\\(([^)#:\\s]*)(?:#([^)\\s]+))?\\)");
@@ -29,6 +34,15 @@ class DocumentsTest {
     private static final Pattern DECISION = Pattern.compile("decisions?[ /](\\d{4})\\b");
     private static final Pattern TEST =
             Pattern.compile("`(\\w+(?:Test|IT|Measurement|Campaign))(?:[.#](should\\w+))?`");
+
+    /** Matches a command in a block for the shell, or in the text. Comments for {@code ManualIT} have no backticks. */
+    private static final Pattern COMMAND = Pattern.compile("```sh\\R(?s:(.*?))```|`((?:mvn|java|gavel-node) [^`]*)`");
+    /**
+     * Matches what sh, cmd and Windows PowerShell read differently, outside double quotes: operators, comments, single
+     * quotes, variables, continued lines, and a dot or comma in an option with one hyphen, at which PowerShell splits
+     * it.
+     */
+    private static final Pattern NOT_PORTABLE = Pattern.compile("&|\\|\\||[;#'$%(){}@<\\\\]|\\s-[^-\\s]\\S*[.,]");
 
     private final Path projectRoot = projectRoot();
     private final Map<Path, String> texts = texts();
@@ -102,6 +116,47 @@ class DocumentsTest {
                                 && (test.group(2) == null
                                         || classes.get(test.group(1)).contains(" " + test.group(2) + "("))))
                 .isEmpty();
+    }
+
+    /** A block that needs sh follows a paragraph that says so. */
+    @Test
+    void shouldPrintCommandsThatWorkInShCmdAndPowerShell() {
+        assertThat(missing(
+                        ".md",
+                        COMMAND,
+                        (from, found) -> found.group(1) == null
+                                ? isPortable(found.group(2))
+                                : isPortable(found.group(1)) || isIntroducedAsSh(texts.get(from), found.start())))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "mvn package && java",
+                "mvn -Pui,watch test",
+                "mvn -Da.b=c",
+                "java -Dfile=a.txt",
+                "mvn verify # all",
+                "gavel-node item add 'A b'",
+                "java \"$HOME\""
+            })
+    void shouldRecogniseACommandThatSomeShellMisreads(String command) {
+        assertThat(isPortable(command)).isFalse();
+    }
+
+    private static boolean isPortable(String commands) {
+        return !NOT_PORTABLE
+                .matcher(commands.replaceAll("\"[^\"$%\\n]*\"", "quoted"))
+                .find();
+    }
+
+    private static boolean isIntroducedAsSh(String page, int blockStart) {
+        String before =
+                page.substring(0, blockStart).replaceAll("(?s)<!--.*?-->", "").strip();
+        return Pattern.compile("\\b[Ii]n\\s+sh\\b")
+                .matcher(before.substring(before.lastIndexOf("\n\n") + 1))
+                .find();
     }
 
     private interface Check {
