@@ -85,15 +85,6 @@ public final class LiveFeed implements ClusterFeed {
         });
     }
 
-    /**
-     * @param localNodes what can be started from here; ends with this feed
-     * @throws IOException              if no port can be had
-     * @throws IllegalArgumentException with a sentence if there is no such card or address
-     */
-    public static LiveFeed open(FeedSettings settings, LocalNodes localNodes) throws IOException {
-        return open(settings, localNodes, AppHistory.NONE);
-    }
-
     /** Opens a feed in the same way, and records its operations on auctions. */
     public static LiveFeed open(FeedSettings settings, LocalNodes localNodes, AppHistory history) throws IOException {
         BindAddress bind = locate(settings);

@@ -81,11 +81,6 @@ public record MachineView(String address, String tag, List<NodeView> nodes) {
         return nodes.stream().anyMatch(node -> node.health().isLiving() && node.health() != NodeHealth.LATE);
     }
 
-    /** Returns how long ago any of its nodes was last heard. */
-    public long silentMs() {
-        return nodes.stream().mapToLong(NodeView::seenMsAgo).min().orElse(0);
-    }
-
     /** Counts its nodes that the header does not count as responding. */
     public long silentNodes(ClusterView view) {
         return nodes.stream()

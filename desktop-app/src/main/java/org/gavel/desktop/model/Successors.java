@@ -40,11 +40,6 @@ public final class Successors {
         }
     }
 
-    /** Reads the statuses of these nodes. Those that are absent count as failed, whatever they said last. */
-    public static Successors of(List<NodeView> nodes, Predicate<NodeView> absent) {
-        return of(nodes, absent, NodeStatus::successor);
-    }
-
     /** Reads the statuses in the same way, for another ring than the cluster's. */
     public static Successors of(
             List<NodeView> nodes, Predicate<NodeView> absent, Function<NodeStatus, String> successor) {

@@ -146,7 +146,8 @@ class ClassroomMeasurement {
             apps.add(new App(LiveFeed.open(
                     new FeedSettings(
                             CLUSTER, port, FeedSettings.LOOPBACK, List.of(), new Uid(i + 1), "student-" + i, null),
-                    localNodes())));
+                    localNodes(),
+                    AppHistory.NONE)));
             if (auctionId != null) {
                 house(i).join(auctionId, event -> {}).join();
             }

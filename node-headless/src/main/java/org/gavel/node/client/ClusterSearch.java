@@ -31,12 +31,6 @@ public final class ClusterSearch {
 
     private ClusterSearch() {}
 
-    /** Searches one network for about a second, and returns the clusters sorted by name. */
-    public static List<ClusterListing> find(BindAddress bind, int port, List<Address> peers)
-            throws IOException, InterruptedException {
-        return find(List.of(bind), port, peers);
-    }
-
     /** Searches several networks at once. A cluster that answers on more than one is listed once. */
     public static List<ClusterListing> find(List<BindAddress> networks, int port, List<Address> peers)
             throws IOException, InterruptedException {

@@ -160,12 +160,6 @@ public final class NodeInspection {
         return auction == null ? null : auction.machine().state();
     }
 
-    /** Time of its auction, as this node knows it; 0 without one. */
-    public long auctionTimeMs() {
-        AuctionGroup auction = node.auctions().current();
-        return auction == null ? 0 : auction.clock().nowMs();
-    }
-
     /** Serves as the auction's active. */
     public boolean isActive() {
         AuctionGroup auction = node.auctions().current();
@@ -176,12 +170,6 @@ public final class NodeInspection {
     public boolean isAuctionPaused() {
         AuctionGroup auction = node.auctions().current();
         return auction != null && auction.isPaused();
-    }
-
-    /** Members of the auction's group that this node does not take for dead; empty without an auction. */
-    public List<NodeRef> livingAuctionMembers() {
-        AuctionGroup auction = node.auctions().current();
-        return auction == null ? List.of() : auction.livingMembers();
     }
 
     // ---------------------------------------------------------------- below

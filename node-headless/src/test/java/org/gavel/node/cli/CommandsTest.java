@@ -23,6 +23,7 @@ import org.gavel.protocol.client.NoClusterException;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -399,7 +400,7 @@ class CommandsTest {
     void shouldNotLetAForeignNameMoveTheCursor() {
         assertThat(EventLines.text(event(4, "{\"type\":\"join\",\"name\":\"a\\u001b[2J\"}"))).doesNotContain("\u001b");
         NodeInfo evil = new NodeInfo("b200000000000000", "a\u001b[2J\u202e", "127.0.0.1:4712", "inm", null, 8, 0);
-        assertThat(String.join("", Tables.status(new ClusterStatus("gavel", "1.3", evil.uid(), List.of(evil), List.of(), "\u009b2J"), List.of()))).contains("a?[2J").doesNotContain("\u001b")
+        assertThat(String.join("", Tables.status(new ClusterStatus("gavel", "1.3", evil.uid(), List.of(evil), List.of(), "\u009b2J"), List.of(), Uid.NOBODY))).contains("a?[2J").doesNotContain("\u001b")
             .doesNotContain("\u202e").doesNotContain("\u009b");
     }
 

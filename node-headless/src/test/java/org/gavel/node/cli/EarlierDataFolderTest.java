@@ -25,6 +25,7 @@ import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.disk.FileStore;
+import org.gavel.protocol.host.disk.Fsync;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Assertions;
@@ -278,7 +279,7 @@ class EarlierDataFolderTest {
         Store disk = node.host().store();
         Runnable done = () -> {};
         AtomicBoolean stored = new AtomicBoolean();
-        try (FileStore files = FileStore.open(logs, Runnable::run, Assertions::fail, Assertions::fail)) {
+        try (FileStore files = FileStore.open(logs, Fsync.SYSTEM, Runnable::run, Assertions::fail, Assertions::fail)) {
             for (Path file : FileStore.files(logs)) {
                 long group = FileStore.groupOf(file);
                 if (group != FileStore.FACTS) {

@@ -30,7 +30,6 @@ import org.gavel.node.server.replication.SnapshotImage;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.web.pictures.PictureStore;
-import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.host.disk.Checkpoint;
 import org.gavel.protocol.host.disk.FileStore;
@@ -45,6 +44,7 @@ import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.ClusterListing;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Trust;
+import org.gavel.testing.Attendance;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -174,7 +174,7 @@ class DamagedEventTest {
 
     /** Opens the logs as a node does, which sets damaged ones aside. */
     private static FileStore open(Path logs) throws IOException {
-        return FileStore.open(logs, Runnable::run, damage -> {}, failure -> {});
+        return FileStore.open(logs, Fsync.SYSTEM, Runnable::run, damage -> {}, failure -> {});
     }
 
     /** Appends an entry to a log that has only its snapshot so far. */
@@ -246,7 +246,7 @@ class DamagedEventTest {
     @EnumSource
     void shouldKeepTheUnfinishedSalesAndTheirPaddlesWithoutTheRing(Harm harm) throws Exception {
         Uid guest = new Uid(99);
-        append(saleLog(), LogEntry.Kind.COMMAND, guest, last -> AuctionCommand.join("Noa", 510));
+        append(saleLog(), LogEntry.Kind.COMMAND, guest, last -> Attendance.join("Noa", 510));
         harm(ringLog(), harm);
 
         RingState ring = salvage("2 sales and 0 entries");
@@ -288,7 +288,7 @@ class DamagedEventTest {
 
     @Test
     void shouldKeepASaleUpToItsDamage() throws Exception {
-        append(saleLog(), LogEntry.Kind.COMMAND, new Uid(99), last -> AuctionCommand.join("Latecomer", 510));
+        append(saleLog(), LogEntry.Kind.COMMAND, new Uid(99), last -> Attendance.join("Latecomer", 510));
         try (FileStore store = open(logs())) {
             store.storeCommitted(FileStore.groupOf(saleLog()), 1);
         }

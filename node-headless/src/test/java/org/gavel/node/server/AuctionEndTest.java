@@ -20,16 +20,16 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedHost;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Auctions come to their end, the right one, whatever happens on the way (protocol.md section 9). */
 class AuctionEndTest {
     private static final String LAMP = "lamp-1";
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
     private final Bidder mika = cluster.bidder("mika");
 
     /** Its active answers for 30 s more, as one who takes part has not heard the end. */

@@ -20,8 +20,8 @@ import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.SaleInfo;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,7 +39,7 @@ class BlockedMaximumsTest {
     private int keys;
 
     private void begin(long seed) {
-        cluster = new SimulatedCluster(SimulatedNetwork.seedOr(seed))
+        cluster = new SimulatedCluster(TestSeed.or(seed))
                 .items(List.of(new Item("lamp", "Lamp", null, 10_00, 1_00, null)));
         evening = new WebEvening(cluster);
         cluster.start(10).settle();

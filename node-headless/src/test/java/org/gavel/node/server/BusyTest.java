@@ -10,16 +10,16 @@ import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.replication.SubmitResult;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Commands that come while an active can take no more (protocol.md section 7, bounds). */
 class BusyTest {
     private static final String LAMP = "lamp-1";
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
     private final Bidder mika = cluster.bidder("mika");
 
     /** Its client follows the auction all the time: it has no reason to send anything again by itself. */

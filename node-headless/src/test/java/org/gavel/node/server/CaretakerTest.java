@@ -13,13 +13,13 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.host.simulation.SimulatedHost;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** A side of the ring that has no majority: read-only until it has one again, or the operator says who is gone (protocol.md section 8). */
 class CaretakerTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
 
     @Test
     void shouldAnswerListAndStatusButStartNothingWithoutAMajority() {

@@ -16,7 +16,7 @@ import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.host.simulation.Faults;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -36,7 +36,7 @@ class ClusterSeedsTest {
     private long nextCents;
 
     static LongStream seeds() {
-        long one = SimulatedNetwork.seedOr(0);
+        long one = TestSeed.or(0);
         return one == 0 ? LongStream.rangeClosed(1, SEEDS) : LongStream.of(one);
     }
 

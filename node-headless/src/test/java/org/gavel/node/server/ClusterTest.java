@@ -14,13 +14,13 @@ import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.host.simulation.Faults;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** The proposal's task tables of auctions, row by row, on the simulated network without other faults than those each test makes. The ring's: {@link RingTest}. */
 class ClusterTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
 
     @Test
     void shouldRunAnAuctionToItsEndAndSetItsNodesFree() {

@@ -12,10 +12,10 @@ import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionClient;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class CorrectionsInHistoryTest {
     private static final HistoryQuery LOT = HistoryQuery.of(SALE, "1");
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
     private final WebEvening evening = new WebEvening(cluster);
     private final AuctionClient desk = evening.clerk.client;
     private WebModel web;

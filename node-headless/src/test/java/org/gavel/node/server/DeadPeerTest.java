@@ -7,14 +7,14 @@ import java.util.TreeMap;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.client.StartResult;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Address;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whoever is dead and out of the view is left alone: nothing is sent to its address any more. */
 class DeadPeerTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
     private final Map<String, Integer> sent = new TreeMap<>();
 
     @ParameterizedTest(name = "{0}, on one machine: {1}")

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.Consumer;
 import org.gavel.node.server.SimulatedCluster.Running;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a second node with the ID of a running node is refused, and that the first one keeps its place. */
 class DuplicateNodeIdTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
 
     @Test
     void shouldRefuseASecondNodeWithTheSameId() {

@@ -8,17 +8,17 @@ import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.node.server.auction.GroupMembers;
 import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.replication.ReplicatedGroup;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.wire.Acceptor;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Who is elected while a change of an auction's acceptors is known committed to some of its nodes only (protocol.md sections 6 and 7). */
 class ElectionAfterAChangeTest {
     private static final String LAMP = "lamp-1";
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(2));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(2));
 
     /** Its followers hold the newest configuration, do not know it committed, and hear from the deposed active that it lives. */
     @Test

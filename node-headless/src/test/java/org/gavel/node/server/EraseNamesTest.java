@@ -20,13 +20,13 @@ import org.gavel.protocol.client.Erasure;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.host.Store;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.GuestContacts;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Erases names in a cluster with disks, and searches the stored logs for them. */
@@ -35,7 +35,7 @@ class EraseNamesTest {
         "clara", "mika", "berger", "okafor", "novak", "lindqvist", "5550123", "shortcode"
     };
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).lasting();
     private final Bidder clara = cluster.bidder("clara");
     private final Bidder mika = cluster.bidder("mika");
 

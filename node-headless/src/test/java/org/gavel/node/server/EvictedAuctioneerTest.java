@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** The manager keeps an auctioneer's last report, even after the ring has evicted that node. */
 class EvictedAuctioneerTest {
     private static final String LAMP = "lamp-1";
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).lasting();
 
     @Test
     void shouldShowTheAuctionAsPausedWhenNoSuccessorCanBeElected() {

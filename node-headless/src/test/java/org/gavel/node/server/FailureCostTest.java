@@ -14,7 +14,7 @@ import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedHost;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -103,7 +103,7 @@ class FailureCostTest {
 
     /** The loss of one node is also played with the delays of Wi-Fi, and with five seeds under {@code -Prelease}. */
     static Stream<Arguments> cases() {
-        long first = SimulatedNetwork.seedOr(1);
+        long first = TestSeed.or(1);
         List<Arguments> cases = new ArrayList<>();
         for (Disturbance disturbance : Disturbance.values()) {
             boolean isOfOneNode = disturbance.compareTo(Disturbance.MACHINE_OF_FOUR_UNPLUGGED) < 0;

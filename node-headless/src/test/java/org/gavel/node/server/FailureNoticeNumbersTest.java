@@ -11,10 +11,10 @@ import java.util.stream.LongStream;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.node.server.membership.VerdictWatcher;
 import org.gavel.node.server.membership.ViewPayload;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -72,7 +72,7 @@ class FailureNoticeNumbersTest {
      */
     @Test
     void shouldRestartTheNumbersOfALeaderThatAViewLeftOut() {
-        SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).start(5);
+        SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).start(5);
         Map<Running, List<Long>> delivered = new LinkedHashMap<>();
         cluster.nodes.forEach(n -> n.node.participant()
                 .watchVerdicts(watcher(sent -> true, delivered.computeIfAbsent(n, k -> new ArrayList<>()))));

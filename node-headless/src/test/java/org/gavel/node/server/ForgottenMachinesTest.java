@@ -7,7 +7,7 @@ import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.node.server.state.items.CatalogueItem;
 import org.gavel.node.server.state.items.ItemStatus;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,7 +17,7 @@ class ForgottenMachinesTest {
     private static final String LAMP = "lamp-1";
     private static final long HOUR_MS = 3_600_000;
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).lasting();
 
     /** The operator forgets four of six machines. After a restart, the remaining two need no further command. */
     @Test

@@ -13,7 +13,6 @@ import org.gavel.node.server.membership.RingBorder;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.host.simulation.SimulatedHost;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
@@ -21,11 +20,12 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Several foundations of one cluster, and rings too small to sell (protocol.md section 4). */
 class FoundationsTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
 
     @Test
     void shouldStartNoAuctionBeforeTheRingHadItsFounders() {

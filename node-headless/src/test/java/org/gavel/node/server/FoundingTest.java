@@ -3,15 +3,15 @@ package org.gavel.node.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.gavel.node.server.SimulatedCluster.Running;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a ring comes about, and how it does not (protocol.md section 4). */
 class FoundingTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
 
     @Test
     void shouldSearchAgainWhenTheFounderIsKilledBeforeItTookAnybodyIn() {

@@ -13,18 +13,18 @@ import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.heartbeat.Health;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** An auction's group keeps its three copies whoever leaves, comes back, or cannot come (protocol.md sections 7 to 9). */
 class GroupStrengthTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
 
     /** A later start of it was watched for a while, as by each member of a ring without an INM; then its group was the only one to miss it. */
     @Test

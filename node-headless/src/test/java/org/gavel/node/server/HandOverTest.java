@@ -9,16 +9,16 @@ import java.util.stream.IntStream;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.client.StartResult;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Who leads the ring while nodes are busy with auctions, and when the INM hands over though nobody has failed (protocol.md section 6). */
 class HandOverTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).onOneMachine();
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).onOneMachine();
 
     @Test
     void shouldHandOverFromABusyInmOnceAnIdleNodeExists() {

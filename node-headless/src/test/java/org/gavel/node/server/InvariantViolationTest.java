@@ -14,9 +14,9 @@ import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.host.DatagramReceiver;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class InvariantViolationTest {
     private enum Role { INM, IDLE, ACTIVE, FOLLOWER }
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).onOneMachine();
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).onOneMachine();
     private final List<InvariantViolation> met = new ArrayList<>();
     private final List<CompletableFuture<BidResult>> bids = new ArrayList<>();
     private Bidder mika;

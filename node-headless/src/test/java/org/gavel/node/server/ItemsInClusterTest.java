@@ -15,7 +15,7 @@ import org.gavel.protocol.client.ItemEdit;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.NewItem;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ItemsInClusterTest {
     private static final NewItem VASE = new NewItem(null, "Blue vase", null, 10_00, 1_00, null);
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).lasting();
     private final Bidder anna = cluster.bidder("anna");
     private final ItemCalls items = anna.client.items();
 

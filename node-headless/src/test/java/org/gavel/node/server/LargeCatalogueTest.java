@@ -10,8 +10,8 @@ import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.text.Money;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,7 +43,7 @@ class LargeCatalogueTest {
     void shouldListAllItemsWhateverTheirText(String letter) {
         List<Item> items = items(letter);
         SimulatedCluster cluster =
-                new SimulatedCluster(SimulatedNetwork.seedOr(1)).items(items).start(4);
+                new SimulatedCluster(TestSeed.or(1)).items(items).start(4);
         cluster.settle();
         Bidder ada = cluster.bidder("ada");
         assertThat(cluster.await("the list arrives", ada.client.list(), 5_000).items())

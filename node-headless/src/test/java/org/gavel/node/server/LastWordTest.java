@@ -6,14 +6,14 @@ import java.util.List;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.node.server.state.directory.AuctionStage;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** The end of an auction whose last copies can elect nobody any more (protocol.md section 9). */
 class LastWordTest {
     private static final String LAMP = "lamp-1";
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).onOneMachine();
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).onOneMachine();
     private final Bidder mika = cluster.bidder("mika");
 
     /** All had been told that the lamp is sold; only the INM had not, and of those who knew one was left. */

@@ -10,20 +10,20 @@ import org.gavel.node.server.membership.ViewPayload;
 import org.gavel.node.server.replication.GroupStatus;
 import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.host.simulation.SimulatedHost;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** While nobody leads: who stands, whom an election passes over, and who still takes itself, or is taken, for the leader. */
 class LeaderlessTest {
     private static final String LAMP = "lamp-1";
 
-    private SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(3)).onOneMachine();
+    private SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(3)).onOneMachine();
 
     /** Only idle ones stand, and the last of them founded another ring while it was cut off: it answers every probe, and no token. */
     @Test
@@ -120,7 +120,7 @@ class LeaderlessTest {
     /** Two former INMs are back with a view that is over. The one that it has put out wins each of their elections; the rest follow the other, and hear that it lives. */
     @Test
     void shouldElectWhenTheInmIsBackFromAPowerCutWithAnOlderView() {
-        cluster = new SimulatedCluster(SimulatedNetwork.seedOr(3)).lasting().withoutCrashHints();
+        cluster = new SimulatedCluster(TestSeed.or(3)).lasting().withoutCrashHints();
         cluster.start(7).settle();
         cluster.run(15_000);
         Running first = cluster.inm();

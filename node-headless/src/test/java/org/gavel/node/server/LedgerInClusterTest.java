@@ -15,12 +15,12 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.SaleRequest;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LedgerInClusterTest {
     private static final String EVENING = "evening-1";
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).lasting();
     private final Bidder clara = cluster.bidder("clara");
     private final Bidder dora = cluster.bidder("dora");
 

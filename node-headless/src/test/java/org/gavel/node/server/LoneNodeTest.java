@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  * merged.
  */
 class LoneNodeTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
 
     @Test
     void shouldNotBelieveALoneNodeThatThereIsNoSuchAuction() {

@@ -14,12 +14,12 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.host.SetAsideLog;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LostDisksTest {
     private static final String SALE = "evening-1";
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).lasting();
     private final Bidder clara = cluster.bidder("clara");
 
     private <T> T await(CompletableFuture<T> answer) {

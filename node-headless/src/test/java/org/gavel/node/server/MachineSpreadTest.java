@@ -147,7 +147,7 @@ class MachineSpreadTest {
     @Test
     void shouldAskForAThirdMachine() {
         startAuction("aaabb");
-        assertThat(Tables.status(status(), List.of()))
+        assertThat(Tables.status(status(), List.of(), Uid.NOBODY))
                 .containsSequence(
                         "Losing the machine at 10.0.0.1 (amber, birch, cedar) would pause " + auctionId
                                 + " and stop new auctions, new sales and the recording of results.",

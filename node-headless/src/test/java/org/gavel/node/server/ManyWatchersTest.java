@@ -9,11 +9,11 @@ import java.util.stream.IntStream;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.explain.ElectionAccounts;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.monitor.Watchers;
 import org.gavel.protocol.wire.InjectedFault;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests a cluster that a whole class watches. */
 class ManyWatchersTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
 
     @Test
     void shouldAnswerARenewalOnlyToItsSender() {

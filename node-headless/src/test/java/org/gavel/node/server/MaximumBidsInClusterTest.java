@@ -21,8 +21,8 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.text.Money;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,7 +46,7 @@ class MaximumBidsInClusterTest {
     private String lot;
 
     private void begin(String number, long seed) {
-        cluster = new SimulatedCluster(SimulatedNetwork.seedOr(seed)).lasting().items(List.of(LAMP));
+        cluster = new SimulatedCluster(TestSeed.or(seed)).lasting().items(List.of(LAMP));
         cluster.start(7).settle();
         clara = cluster.bidder("clara");
         anna = cluster.bidder("anna");

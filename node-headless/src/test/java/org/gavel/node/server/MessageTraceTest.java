@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.Set;
+import java.util.TreeSet;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** What a watcher is told of a bid's way and of a take-over (protocol.md section 11): each message at both its ends, and of bids a few each second. */
@@ -19,7 +19,7 @@ class MessageTraceTest {
     private static final String LAMP = "lamp-1";
     private static final long QUIET_MS = 1_000;
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(3));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(3));
     private final Bidder tove = cluster.bidder("tove");
     private final List<TraceEvent> told = new ArrayList<>();
 

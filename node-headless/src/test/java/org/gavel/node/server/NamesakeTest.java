@@ -10,18 +10,18 @@ import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.host.simulation.SimulatedHost;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Each ring counts its own auctions, so two of them may have a lamp-1. Who takes part in one must never come into the other. */
 class NamesakeTest {
     private static final String LAMP = "lamp-1";
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
 
     @Test
     void shouldBidInItsOwnAuctionWhenItsActiveDiesAndAnotherRingSellsOneOfThatName() {

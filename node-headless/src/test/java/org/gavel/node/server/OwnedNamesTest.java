@@ -28,6 +28,7 @@ import org.gavel.protocol.seal.Operators;
 import org.gavel.protocol.seal.Operators.Operator;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.Attendance;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a name in a secured cluster belongs to the key that used it first. */
@@ -132,7 +133,7 @@ class OwnedNamesTest {
         long group = auctioneer.inside().auctionNumber();
         long entries = auctioneer.inside().auctionGroup().committedIndex();
         submit(host, links, auctioneer, group, anna.uid(), AuctionCommand.bid(500_000, ""));
-        submit(host, links, auctioneer, group, mallory.uid(), AuctionCommand.join("Bert"));
+        submit(host, links, auctioneer, group, mallory.uid(), Attendance.join("Bert"));
 
         assertThat(heard).hasSize(2).allSatisfy(one -> assertThat(((Message.Detached) one).code())
                 .isEqualTo("refused"));

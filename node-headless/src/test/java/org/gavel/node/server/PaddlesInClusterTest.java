@@ -19,9 +19,9 @@ import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.SaleRequest;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests that no guest gets a paddle that a clerk has used for somebody else. */
 @Tag("ci")
 class PaddlesInClusterTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).lasting();
     private final WebEvening evening = new WebEvening(cluster);
 
     @BeforeEach

@@ -6,12 +6,12 @@ import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.protocol.client.StartResult;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** 'Paused' is said while it is true, and no longer (protocol.md sections 8 and 9). */
 class PauseTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
 
     @Test
     void shouldNotStayPausedWhenAnotherLeadsAfterAFailedTakeOverOfTheRing() {

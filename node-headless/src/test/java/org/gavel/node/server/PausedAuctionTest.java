@@ -12,8 +12,8 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.host.simulation.SimulatedHost;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.link.Links;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +27,7 @@ class PausedAuctionTest {
     /** A machine without power is as silent as one beyond a partition. */
     private static final String OUT_OF_REACH = "lamp-1 is out of reach and may be taking bids: ";
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).lasting();
     private final Bidder mika = cluster.bidder("mika");
     private final Bidder clerk = cluster.bidder("clerk");
 

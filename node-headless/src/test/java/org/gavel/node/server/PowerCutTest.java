@@ -14,9 +14,9 @@ import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.StartRequest;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +31,7 @@ class PowerCutTest {
     private static final String LAMP = "lamp-1";
     private static final long HOUR_MS = 3_600_000;
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).lasting();
     private final Bidder mika = cluster.bidder("mika");
 
     private void begin(int nodes) {

@@ -6,14 +6,14 @@ import java.util.List;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.client.StartResult;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An acceptor that its group has put out keeps its log until it is told, and is told in the end, whoever leads by then (protocol.md section 7). */
 class PutOutTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
 
     @ParameterizedTest(name = "the leader that put it out dies: {0}")
     @ValueSource(booleans = {false, true})

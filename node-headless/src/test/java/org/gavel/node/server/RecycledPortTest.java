@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Tests a failover in which a new process reuses the dead node's port, so that no port-unreachable error is sent. */
 class RecycledPortTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
 
     @Test
     void shouldFailOverPromptlyWhenAnotherNodeReusesTheAuctioneersPort() {

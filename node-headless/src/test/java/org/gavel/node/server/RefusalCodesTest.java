@@ -6,12 +6,12 @@ import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a client can tell an unknown ID from other refusals without reading the message. */
 class RefusalCodesTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
     private final AuctionClient client = cluster.bidder("anna").client;
 
     private RefusalCode codeOf(CompletableFuture<?> answer) {

@@ -17,12 +17,12 @@ import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionRelay;
 import org.gavel.protocol.client.RelayAnswer;
 import org.gavel.protocol.client.RelayListener;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.ClusterKey;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.web.WebGuest;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -41,7 +41,7 @@ class RelayInClusterTest {
     }
 
     private void beginSale(long seed, boolean secured) {
-        cluster = new SimulatedCluster(SimulatedNetwork.seedOr(seed));
+        cluster = new SimulatedCluster(TestSeed.or(seed));
         if (secured) {
             cluster.net.admit(Admission.to(SimulatedCluster.NAME, KEY, () -> {}));
         }

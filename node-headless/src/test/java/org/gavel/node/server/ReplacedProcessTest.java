@@ -9,8 +9,8 @@ import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.host.simulation.SimulatedHost;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,10 +20,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReplacedProcessTest {
     private static final String LAMP = "lamp-1";
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).onOneMachine();
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).onOneMachine();
     private final Bidder mika = cluster.bidder("mika");
     /** In this cluster each node runs on its own machine. */
-    private final SimulatedCluster machines = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
+    private final SimulatedCluster machines = new SimulatedCluster(TestSeed.or(1)).lasting();
 
     /** On a single machine, every node can see that the older incarnation's process is still running. */
     @Test

@@ -8,8 +8,8 @@ import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.LiveModel;
 import org.gavel.node.web.view.WebModel;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.ledger.Change;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class RestingWebNodeTest {
     private static final long CALM_MS = 20_000;
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
     private final WebEvening evening = new WebEvening(cluster);
 
     @BeforeEach

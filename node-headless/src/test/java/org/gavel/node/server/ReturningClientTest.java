@@ -9,14 +9,14 @@ import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.JoinResult;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Clients that were cut off or asleep, and come back to an auction that has gone on (protocol.md section 10). */
 class ReturningClientTest {
     private static final String LAMP = "lamp-1";
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
     private final Bidder mika = cluster.bidder("mika");
 
     private void begin(int nodes, long durationMs) {

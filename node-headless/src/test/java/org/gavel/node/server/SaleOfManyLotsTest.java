@@ -22,7 +22,7 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.host.simulation.Faults;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 class SaleOfManyLotsTest {
     private static final String EVENING = "evening-1";
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).lasting();
     private final Bidder clara = cluster.bidder("clara");
     private final Bidder mika = cluster.bidder("mika");
     private final List<SaleInfo> seen = new ArrayList<>();

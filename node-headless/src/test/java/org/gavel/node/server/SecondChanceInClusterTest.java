@@ -16,15 +16,15 @@ import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.StartRequest;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests second chances in a single auction, which knows guests of the room only by the IDs of their phones. */
 class SecondChanceInClusterTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
     private final WebEvening evening = new WebEvening(cluster);
     private final AuctionClient desk = evening.clerk.client;
     private String auction;

@@ -3,12 +3,12 @@ package org.gavel.node.server;
 import java.util.List;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.host.simulation.SimulatedHost;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** A newcomer that the view counts already, and that does not know it, gives its copy up when it hears nobody for five seconds. */
 class SilentNewcomerTest {
-    private final SimulatedCluster machines = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster machines = new SimulatedCluster(TestSeed.or(1));
 
     @Test
     void shouldKeepTheCopyOfANewcomerThatTheViewCountsAlready() {

@@ -11,6 +11,7 @@ import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.server.state.directory.ResultLimits;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.client.NewItem;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
@@ -80,7 +81,7 @@ class SingleAuctionBillsTest {
         assertThat(billOf("Ada").paidCents()).isEqualTo(120_00);
         assertThat(billOf("Ada").balanceCents()).isZero();
         assertThat(billOf("Bo").balanceCents()).isEqualTo(80_00);
-        assertThat(Tables.status(await(desk.client.status()), List.of()))
+        assertThat(Tables.status(await(desk.client.status()), List.of(), Uid.NOBODY))
                 .hasSizeLessThan(30)
                 .anyMatch(line -> line.startsWith(running))
                 .anyMatch(line -> line.startsWith("globe-1012"))

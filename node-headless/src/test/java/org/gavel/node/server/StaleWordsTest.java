@@ -13,10 +13,10 @@ import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.host.simulation.SimulatedHost;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -26,10 +26,10 @@ import org.junit.jupiter.api.Test;
 class StaleWordsTest {
     private static final String LAMP = "lamp-1";
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).onOneMachine();
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).onOneMachine();
     private final Bidder mika = cluster.bidder("mika");
     /** Each of its nodes runs on a machine of its own. */
-    private final SimulatedCluster machines = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
+    private final SimulatedCluster machines = new SimulatedCluster(TestSeed.or(1)).lasting();
 
     // ---------------------------------------------------------------- 'this node has no copy'
 

@@ -12,7 +12,6 @@ import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.host.simulation.SimulatedHost;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ProcessIdentity;
@@ -21,6 +20,7 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class StrayMessagesTest {
     private static final String LAMP = "lamp-1";
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
     private SimulatedHost forgersHost;
     private NodeRef forger;
     private LinkLayer forgersLinks;

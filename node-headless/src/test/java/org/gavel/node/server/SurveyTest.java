@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.host.simulation.SimulatedHost;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
@@ -19,13 +18,14 @@ import org.gavel.protocol.seal.ClusterKey;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.wire.ClusterListing;
 import org.gavel.protocol.wire.SurveyCodec;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how a stranger finds the clusters of a network. */
 class SurveyTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
 
     private SimulatedHost stranger(List<Integer> receivedLengths) {
         SimulatedHost host = cluster.net.newHost("stranger");

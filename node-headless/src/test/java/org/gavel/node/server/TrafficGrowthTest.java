@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Address;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -41,7 +41,7 @@ class TrafficGrowthTest {
     }
 
     private static final class Lab {
-        private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+        private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
         private final WebEvening evening = new WebEvening(cluster);
         private final List<SimulatedCluster.Bidder> bidders =
                 new ArrayList<>(List.of(cluster.bidder("anna"), cluster.bidder("ben")));

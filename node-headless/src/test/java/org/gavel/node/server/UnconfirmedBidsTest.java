@@ -83,7 +83,7 @@ class UnconfirmedBidsTest {
         Uid prof = Uid.parseHex(lamp.copies().unconfirmed().bidderId());
 
         assertThat(Shown.of(lamp)).isEqualTo(new Shown(190_00, "Ada", 1));
-        assertThat(Tables.status(status, List.of()))
+        assertThat(Tables.status(status, List.of(), Uid.NOBODY))
                 .contains("1 more bid is stored but not confirmed: 200.00 by Prof.");
         assertThat(Tables.status(status, List.of(), prof))
                 .anyMatch(line -> line.endsWith("by you. Your bid waits for a quorum."));

@@ -3,7 +3,7 @@ package org.gavel.node.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.gavel.protocol.election.ElectionState;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UnpluggedManagerTest {
     private static final int NODES_PER_MACHINE = 5;
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
 
     @ParameterizedTest
     @ValueSource(ints = {15, 30})

@@ -14,6 +14,7 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a status tells a price that nobody has reported from a price of 0. */
@@ -48,7 +49,8 @@ class UnreportedAuctionTest {
         AuctionInfo lamp = status.auctions().get(0);
         assertThat(lamp.status()).isEqualTo(AuctionStatus.RUNNING);
         assertThat(new Gson().toJson(lamp)).contains("\"priceCents\":0", "\"reported\":false");
-        assertThat(Tables.status(status, List.of())).anyMatch(line -> line.matches("lamp-1 +lamp +unknown .*"));
+        assertThat(Tables.status(status, List.of(), Uid.NOBODY))
+                .anyMatch(line -> line.matches("lamp-1 +lamp +unknown .*"));
         cluster.run(BOUND_MS);
         assertThat(new Gson().toJson(status().auctions().get(0))).contains("\"priceCents\":12000", "\"reported\":true");
     }

@@ -9,9 +9,9 @@ import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.Release;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,7 +23,7 @@ class UpdateTest {
     private static final int NODES = 6;
 
     private final SimulatedCluster cluster =
-            new SimulatedCluster(SimulatedNetwork.seedOr(3)).lasting().start(NODES);
+            new SimulatedCluster(TestSeed.or(3)).lasting().start(NODES);
     private final Bidder mika = cluster.bidder("mika");
     private final List<BidResult> answers = new ArrayList<>();
     private long cents = 10_000;

@@ -27,10 +27,11 @@ import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 class VerdictsTest {
-    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(1));
+    private final SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(1));
     private final Party a = new Party("a", 0xA);
     private final Party b = new Party("b", 0xB);
     private final Party c = new Party("c", 0xC);

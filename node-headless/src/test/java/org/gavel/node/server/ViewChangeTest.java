@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.gavel.node.server.SimulatedCluster.Running;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a manager proposes no view whose quorum would need machines that are gone (protocol.md section 8). */
 class ViewChangeTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).lasting();
 
     /**
      * The crash is noticed at once and the silent machines only later. A view without the crashed node would have six

@@ -24,7 +24,6 @@ import org.gavel.protocol.client.RelayListener;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.WebCalls;
 import org.gavel.protocol.host.Store;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
@@ -33,6 +32,7 @@ import org.gavel.protocol.web.SignIn;
 import org.gavel.protocol.web.Tokens;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WebGuestsTest {
     private static final String PICTURE = "0123456789abcdef0123456789abcdef";
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1)).lasting();
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).lasting();
     private final Bidder clerk = cluster.bidder("clara");
     private final WebCalls web = cluster.bidder("web").client.web();
 

@@ -25,8 +25,8 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionRelay;
 import org.gavel.protocol.client.RelayListener;
 import org.gavel.protocol.client.SaleInfo;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.ledger.Changes;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how web nodes read the history, on a simulated cluster. */
 class WebHistoryTest {
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
     private final WebEvening evening = new WebEvening(cluster);
     private WebModel web;
     private GuestView anna;

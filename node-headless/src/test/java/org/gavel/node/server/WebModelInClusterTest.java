@@ -31,12 +31,12 @@ import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.RecentAuctions;
 import org.gavel.protocol.client.StartRequest;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.web.GuestContact;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -48,7 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WebModelInClusterTest {
     private static final String PICTURE = "ab".repeat(16);
 
-    private final SimulatedCluster cluster = new SimulatedCluster(SimulatedNetwork.seedOr(1));
+    private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
     private final WebEvening evening = new WebEvening(cluster);
     private WebModel web;
     private GuestView anna;

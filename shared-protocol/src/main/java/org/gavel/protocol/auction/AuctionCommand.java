@@ -53,20 +53,6 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
         return JsonFields.bytes(Json.add(terms.toJson(), "type", "open", RuleSet.FIELD, terms.item().sale() == null ? null : RuleSet.CURRENT.number()));
     }
 
-    public static byte[] join(String name) {
-        return new FlatJsonWriter().field("type", "join").field("name", name).bytes();
-    }
-
-    /** @param paddle the paddle that the cluster allotted, -1 if it could not be asked, or 0 to let the sale choose */
-    public static byte[] join(String name, int paddle) {
-        return paddle == 0 ? join(name)
-                : JsonFields.bytes(Json.object("type", "join", "name", name, "paddle", paddle));
-    }
-
-    public static byte[] leave() {
-        return new FlatJsonWriter().field("type", "leave").bytes();
-    }
-
     /** @param note null or empty: none */
     public static byte[] bid(long amountCents, String note) {
         return bid(amountCents, note, null);

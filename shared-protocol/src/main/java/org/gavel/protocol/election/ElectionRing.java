@@ -67,10 +67,6 @@ final class ElectionRing {
         return members.size();
     }
 
-    boolean contains(Uid uid) {
-        return memberOf(uid) != null;
-    }
-
     boolean selfIsMember() {
         return selfAt >= 0;
     }

@@ -12,12 +12,6 @@ import java.util.stream.IntStream;
 public final class SingleAuctions {
     private SingleAuctions() {}
 
-    /** Returns the sales with this currency for the single auctions, none of which has recorded its own. */
-    public static List<SaleResult> inCurrency(
-            String currency, List<SaleResult> sales, List<LedgerEntry> entries, List<CheckedIn> guests) {
-        return inCurrency(currency, Map.of(), sales, entries, guests);
-    }
-
     /**
      * Returns the sales with a currency for each single auction.
      *

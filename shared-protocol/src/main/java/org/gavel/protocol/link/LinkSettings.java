@@ -31,18 +31,8 @@ public record LinkSettings(int windowMessagesMax, int windowBytesMax, int datagr
         }
     }
 
-    public LinkSettings withLinksMax(int links) {
-        return new LinkSettings(windowMessagesMax, windowBytesMax, datagramsInFlightMax, datagramsInFlightMin, links, linkIdleMs, ackDelayMs,
-                ackEveryDatagrams, resendMinMs, resendMaxMs, resendInitialMs, sampleLastsMs, announceMs, unacknowledgedMs, refusalEveryMs);
-    }
-
     public LinkSettings withUnacknowledgedMs(long ms) {
         return new LinkSettings(windowMessagesMax, windowBytesMax, datagramsInFlightMax, datagramsInFlightMin, linksMax, linkIdleMs, ackDelayMs,
                 ackEveryDatagrams, resendMinMs, resendMaxMs, resendInitialMs, sampleLastsMs, announceMs, ms, refusalEveryMs);
-    }
-
-    public LinkSettings withWindowMessagesMax(int messages) {
-        return new LinkSettings(messages, windowBytesMax, datagramsInFlightMax, datagramsInFlightMin, linksMax, linkIdleMs, ackDelayMs,
-                ackEveryDatagrams, resendMinMs, resendMaxMs, resendInitialMs, sampleLastsMs, announceMs, unacknowledgedMs, refusalEveryMs);
     }
 }

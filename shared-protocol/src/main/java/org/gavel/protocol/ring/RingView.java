@@ -2,7 +2,6 @@ package org.gavel.protocol.ring;
 
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.protocol.identity.NodeRef;
@@ -74,21 +73,6 @@ public record RingView(ViewId id, List<Member> members, Uid inm) {
     private Optional<Member> step(Uid uid, int by) {
         int index = indexOf(uid);
         return index < 0 ? Optional.empty() : Optional.of(members.get((index + by) % members.size()));
-    }
-
-    /** The same view without these; nothing else changes. */
-    public RingView without(Collection<Uid> leavers) {
-        return new RingView(id, members.stream().filter(m -> !leavers.contains(m.uid())).toList(), leavers.contains(inm) ? Uid.NOBODY : inm);
-    }
-
-    /** The same view with these at the ring's end; one who comes back in a newer start leaves its old place. */
-    public RingView with(Collection<Member> joiners) {
-        List<Member> joined = new ArrayList<>(members);
-        for (Member joiner : joiners) {
-            joined.removeIf(m -> m.uid().equals(joiner.uid()));
-            joined.add(joiner);
-        }
-        return new RingView(id, joined, inm);
     }
 
     /** These members as the next view of the foundation, sequenced by this INM in this epoch. */

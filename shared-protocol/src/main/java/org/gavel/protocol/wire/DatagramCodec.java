@@ -53,10 +53,6 @@ public final class DatagramCodec {
         return Checksum64.of(0, bytes, 0, bytes.length);
     }
 
-    public static Kind kind(byte[] from, int length, long cluster) {
-        return kind(from, length, cluster, false);
-    }
-
     /** @param undamaged somebody below has made sure of that: it needs no checksum */
     public static Kind kind(byte[] from, int length, long cluster, boolean undamaged) {
         if (length < PREFIX_BYTES || length > from.length) {

@@ -7,6 +7,7 @@ import java.util.SplittableRandom;
 import org.gavel.protocol.auction.Outcome.Result;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.testing.Attendance;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -93,10 +94,10 @@ class AuctionPropertyTest {
                         random.nextInt(3) * 100L));
             }
             case 1 -> {
-                return AuctionCommand.join(random.nextBoolean() ? "" : "n\u00fc\"" + random.nextInt(5));
+                return Attendance.join(random.nextBoolean() ? "" : "n\u00fc\"" + random.nextInt(5));
             }
             case 2 -> {
-                return AuctionCommand.leave();
+                return Attendance.leave();
             }
             case 3, 4 -> {
                 return AuctionCommand.close();

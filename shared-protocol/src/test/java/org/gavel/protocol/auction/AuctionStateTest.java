@@ -7,6 +7,7 @@ import org.gavel.protocol.auction.Outcome.Result;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.testing.Attendance;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -153,7 +154,7 @@ class AuctionStateTest {
 
     @Test
     void shouldNotLetTimeGoBack() {
-        auction.apply(DURATION_MS, from(ANA), AuctionCommand.leave());
+        auction.apply(DURATION_MS, from(ANA), Attendance.leave());
         assertThat(bid(auction, 5, ANA, 40_00).result()).as("a smaller stamp from a slow clock").isEqualTo(Result.REJECTED);
         assertThat(auction.timeMs()).isEqualTo(DURATION_MS);
     }
@@ -186,7 +187,7 @@ class AuctionStateTest {
         bid(auction, 1, ANA, 40_00);
         auction.apply(DURATION_MS, CommandId.NONE, AuctionCommand.close());
         assertThat(bid(auction, DURATION_MS + 1, BOB, 90_00).reason()).contains("closed").contains("40.00");
-        assertThat(auction.apply(DURATION_MS + 1, from(BOB), AuctionCommand.join("Bob")).result()).isEqualTo(Result.REJECTED);
+        assertThat(auction.apply(DURATION_MS + 1, from(BOB), Attendance.join("Bob")).result()).isEqualTo(Result.REJECTED);
     }
 
     @Test
@@ -211,7 +212,7 @@ class AuctionStateTest {
     void shouldTakeNothingBeforeItIsOpened() {
         AuctionState pending = new AuctionState();
         assertThat(bid(pending, 0, ANA, 100).result()).isEqualTo(Result.REJECTED);
-        assertThat(pending.apply(0, from(ANA), AuctionCommand.join("Ana")).result()).isEqualTo(Result.REJECTED);
+        assertThat(pending.apply(0, from(ANA), Attendance.join("Ana")).result()).isEqualTo(Result.REJECTED);
         assertThat(pending.apply(0, CommandId.NONE, AuctionCommand.close()).result()).isEqualTo(Result.VOID);
     }
 
@@ -239,40 +240,40 @@ class AuctionStateTest {
 
     @Test
     void shouldLetALeadersBidStandWhenTheLeaderLeaves() {
-        auction.apply(1, from(ANA), AuctionCommand.join("Ana"));
+        auction.apply(1, from(ANA), Attendance.join("Ana"));
         bid(auction, 2, ANA, 40_00);
-        Outcome left = auction.apply(3, from(ANA), AuctionCommand.leave());
+        Outcome left = auction.apply(3, from(ANA), Attendance.leave());
         assertThat(left.accepted()).isTrue();
         assertThat(left.name()).isEqualTo("Ana");
         assertThat(auction.participants()).isEmpty();
-        assertThat(auction.apply(4, from(ANA), AuctionCommand.leave()).result()).isEqualTo(Result.REJECTED);
+        assertThat(auction.apply(4, from(ANA), Attendance.leave()).result()).isEqualTo(Result.REJECTED);
         assertThat(auction.apply(DURATION_MS, CommandId.NONE, AuctionCommand.close()).winnerName()).isEqualTo("Ana");
     }
 
     @Test
     void shouldRenameWhoJoinsAgain() {
-        auction.apply(1, from(ANA), AuctionCommand.join("Ana"));
+        auction.apply(1, from(ANA), Attendance.join("Ana"));
         bid(auction, 2, ANA, 40_00);
-        auction.apply(3, from(ANA), AuctionCommand.join("Anna"));
+        auction.apply(3, from(ANA), Attendance.join("Anna"));
         assertThat(auction.standing().leaderName()).isEqualTo("Anna");
         assertThat(auction.participant(ANA).orElseThrow().bids()).isEqualTo(1);
-        auction.apply(4, from(ANA), AuctionCommand.join(""));
+        auction.apply(4, from(ANA), Attendance.join(""));
         assertThat(auction.participant(ANA).orElseThrow().name()).as("an empty name keeps the old one").isEqualTo("Anna");
     }
 
     @Test
     void shouldRefuseNamesThatDisturbATerminal() {
-        assertThat(auction.apply(1, from(ANA), AuctionCommand.join("a\u001b[2Jb")).reason()).contains("control");
-        assertThat(auction.apply(1, from(ANA), AuctionCommand.join("a".repeat(41))).reason()).contains("at most 40");
+        assertThat(auction.apply(1, from(ANA), Attendance.join("a\u001b[2Jb")).reason()).contains("control");
+        assertThat(auction.apply(1, from(ANA), Attendance.join("a".repeat(41))).reason()).contains("at most 40");
         assertThat(auction.participants()).isEmpty();
     }
 
     @Test
     void shouldKeepNoMoreParticipantsThanItsLimit() throws MalformedException {
         for (int i = 0; i < AuctionState.PARTICIPANTS_MAX; i++) {
-            assertThat(auction.apply(1, from(new Uid(1000 + i)), AuctionCommand.join("\u00fc\"\\".repeat(13))).accepted()).isTrue();
+            assertThat(auction.apply(1, from(new Uid(1000 + i)), Attendance.join("\u00fc\"\\".repeat(13))).accepted()).isTrue();
         }
-        assertThat(auction.apply(2, from(ANA), AuctionCommand.join("Ana")).reason()).contains("participants");
+        assertThat(auction.apply(2, from(ANA), Attendance.join("Ana")).reason()).contains("participants");
         assertThat(bid(auction, 2, ANA, 90_00).result()).isEqualTo(Result.REJECTED);
         assertThat(bid(auction, 2, new Uid(1000), 90_00).accepted()).isTrue();
         assertThat(auction.snapshot().toBytes().length).as("fits a message").isLessThan(1 << 20);
@@ -283,7 +284,7 @@ class AuctionStateTest {
         for (byte[] body : new byte[][] {AuctionCommand.close(), AuctionCommand.open(auction.terms())}) {
             assertThat(auction.apply(DURATION_MS, from(ANA), body).reason()).contains("only the auctioneer can send");
         }
-        for (byte[] body : new byte[][] {AuctionCommand.bid(50_00, null), AuctionCommand.join("x"), AuctionCommand.leave()}) {
+        for (byte[] body : new byte[][] {AuctionCommand.bid(50_00, null), Attendance.join("x"), Attendance.leave()}) {
             assertThat(auction.apply(DURATION_MS, CommandId.NONE, body).reason()).contains("only a client can send");
         }
         assertThat(auction.phase()).isEqualTo(AuctionPhase.RUNNING);

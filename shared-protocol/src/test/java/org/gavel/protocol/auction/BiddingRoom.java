@@ -8,6 +8,7 @@ import java.util.List;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.testing.Attendance;
 
 /**
  * One lot or single item with three bidders, A, B and C. Every command is also applied to a replica that has just been
@@ -69,7 +70,7 @@ final class BiddingRoom {
 
     private BiddingRoom opened(Item item, long durationMs) {
         send(Uid.NOBODY, AuctionCommand.open(new AuctionTerms("a-1", item, CLERK, "Clara", durationMs, SOFT_CLOSE_MS)));
-        List.of("A", "B", "C").forEach(name -> send(uid(name), AuctionCommand.join(name)));
+        List.of("A", "B", "C").forEach(name -> send(uid(name), Attendance.join(name)));
         return this;
     }
 

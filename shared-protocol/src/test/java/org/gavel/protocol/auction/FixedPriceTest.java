@@ -14,6 +14,7 @@ import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.testing.Attendance;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -139,7 +140,7 @@ class FixedPriceTest {
     void shouldKeepPurchasesInTheRecordOfAFinishedSale() throws MalformedException {
         BiddingRoom room = room(SaleWay.SILENT, 0);
         room.play("A buy 10");
-        room.send(BiddingRoom.uid("A"), AuctionCommand.leave());
+        room.send(BiddingRoom.uid("A"), Attendance.leave());
         while (!room.state.phase().isOver()) {
             room.tick(BiddingRoom.END_MS);
         }

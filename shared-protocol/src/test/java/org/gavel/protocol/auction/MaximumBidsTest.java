@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.gavel.protocol.auction.BiddingRoom.Form;
 import org.gavel.protocol.text.Money;
+import org.gavel.testing.Attendance;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -185,7 +186,7 @@ class MaximumBidsTest {
     void shouldKeepBiddingForABidderWhoHasLeft() {
         BiddingRoom room = open(Form.ITEM, 0);
         room.play("A max 10");
-        room.send(BiddingRoom.uid("A"), AuctionCommand.leave());
+        room.send(BiddingRoom.uid("A"), Attendance.leave());
 
         assertThat(history(room.play("B bid 6"))).isEqualTo("B 6, A 7 automatic");
         assertThat(history(room.play("B bid 11"))).isEqualTo("A 10 automatic, B 11");

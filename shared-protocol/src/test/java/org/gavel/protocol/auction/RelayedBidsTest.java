@@ -17,6 +17,7 @@ import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
+import org.gavel.testing.Attendance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -115,7 +116,7 @@ class RelayedBidsTest {
     @EnumSource(BidKind.class)
     void shouldGiveARelayedBidTheOutcomeOfTheGuestsOwnBid(BidKind kind) {
         open(true);
-        send(uid(ANNA), AuctionCommand.join("Guest 501", ANNA));
+        send(uid(ANNA), Attendance.join("Guest 501", ANNA));
         Outcome own = send(uid(ANNA), SaleWord.bid(kind, "1", 90_00, 0).toBytes());
         state = new AuctionState();
         open(true);

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.testing.Attendance;
 import org.junit.jupiter.api.Test;
 
 /** Tests the commands with which a clerk repairs a sale, and who may send them. */
@@ -143,7 +144,7 @@ class SaleRepairsTest {
         assertThat(send(ANNA, SaleWord.clerk().toBytes()).reason()).contains("closed the desk");
         assertThat(clerk(SaleWord.admit(BEN.toString())).reason()).contains("must first join");
         assertThat(clerk(SaleWord.admit("Ben")).accepted()).isFalse();
-        send(BEN, AuctionCommand.join("Ben"));
+        send(BEN, Attendance.join("Ben"));
         assertThat(clerk(SaleWord.admit(BEN.toString())).name()).isEqualTo("Ben");
         assertThat(send(BEN, SaleWord.call().toBytes()).accepted()).isTrue();
         clerk(SaleWord.openDesk());
@@ -153,10 +154,10 @@ class SaleRepairsTest {
     @Test
     void aJoinGetsItsAllottedPaddleUnlessThatIsTaken() {
         begin(SaleWay.LIVE);
-        send(ANNA, AuctionCommand.join("Anna", 507));
-        send(ANNA, AuctionCommand.join("Anna", 508));
-        send(BEN, AuctionCommand.join("Ben", 507));
-        send(CLARA, AuctionCommand.join("Clara", -1));
+        send(ANNA, Attendance.join("Anna", 507));
+        send(ANNA, Attendance.join("Anna", 508));
+        send(BEN, Attendance.join("Ben", 507));
+        send(CLARA, Attendance.join("Clara", -1));
         assertThat(sale.participants()).extracting(Participant::paddle).containsExactly(507, 9_001, 9_002);
     }
 

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.testing.Attendance;
 import org.junit.jupiter.api.Test;
 
 /** Tests the rules of a sale of many lots through its commands. */
@@ -37,7 +38,7 @@ class SaleTest {
     }
 
     private Outcome join(Uid client, String name) {
-        return sale.apply(timeMs, new CommandId(client, 1, ++sequence), AuctionCommand.join(name));
+        return sale.apply(timeMs, new CommandId(client, 1, ++sequence), Attendance.join(name));
     }
 
     private Outcome tick(long atMs) {

@@ -10,11 +10,12 @@ import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Tests how a client finds the auctioneer, stays attached to it and finds its successor (protocol.md section 10). */
 class AttachmentTest {
-    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(2));
+    private final SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(2));
     private final FakeHouse house = new FakeHouse(network);
     private final FakeHouse.Node first = house.node("amber").manages().leads();
     private final TestClient mika = new TestClient(network, "mika");

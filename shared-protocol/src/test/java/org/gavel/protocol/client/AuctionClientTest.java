@@ -10,11 +10,12 @@ import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Sessions (protocol.md sections 7 'Exactly once' and 10). */
 class AuctionClientTest {
-    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(2));
+    private final SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(2));
     private final FakeHouse house = new FakeHouse(network);
     private final FakeHouse.Node first = house.node("amber").manages().leads();
     private final TestClient mika = new TestClient(network, "mika");

@@ -5,11 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** An active that stood still, and answers what its clients had asked it before they found its successor. */
 class FormerActiveTest {
-    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(1));
+    private final SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(1));
     private final FakeHouse house = new FakeHouse(network);
     private final FakeHouse.Node present = house.node("ash").manages().leads();
     private final FakeHouse.Node former = house.node("birch");

@@ -8,12 +8,13 @@ import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.Release;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks a client on a network on which one node runs another protocol version. */
 class OtherVersionTest {
-    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(1));
+    private final SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(1));
     private final FakeHouse house = new FakeHouse(network);
     private final TestClient client = new TestClient(network, "mika");
 

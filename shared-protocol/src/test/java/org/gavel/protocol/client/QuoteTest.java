@@ -12,6 +12,7 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ class QuoteTest {
     private static final Uid NOA = new Uid(0xaa);
     private static final Uid SELLER = new Uid(0x11);
 
-    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(2));
+    private final SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(2));
     private final FakeHouse house = new FakeHouse(network);
     private final FakeHouse.Node first = house.node("amber").manages().leads();
     private final TestClient mika = new TestClient(network, "mika");

@@ -19,13 +19,14 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a client with many sales does not overwhelm a node that is slow or cannot serve them. */
 class RecoveryTrafficTest implements LinkListener {
     private static final int SALES = 16;
 
-    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(1));
+    private final SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(1));
     private final SimulatedHost host = network.newHost("amber");
     private final NodeRef node = new NodeRef(new Uid(1), 1, host.address(), "amber", ProcessIdentity.UNKNOWN);
     private final LinkLayer links = new LinkLayer(host, node, "gavel", this);

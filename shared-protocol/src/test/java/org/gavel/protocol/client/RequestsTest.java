@@ -6,6 +6,7 @@ import java.util.List;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Requests to the manager (protocol.md sections 3 and 10). */
@@ -14,7 +15,7 @@ class RequestsTest {
             + "{\"uid\":\"%s\",\"name\":\"amber\",\"address\":\"%s\",\"role\":\"inm\",\"incarnation\":1,\"lastHeardMs\":0},"
             + "{\"uid\":\"00000000000000b2\",\"name\":\"birch\",\"address\":\"10.0.0.9:4711\",\"role\":\"idle\",\"incarnation\":1,\"lastHeardMs\":40}]}";
 
-    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(1));
+    private final SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(1));
     private final FakeHouse house = new FakeHouse(network);
 
     @Test

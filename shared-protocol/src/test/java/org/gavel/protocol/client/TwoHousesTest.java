@@ -7,11 +7,12 @@ import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Two rings of one network, or the same nodes before and after they were all started again, sell under one name (protocol.md section 8). */
 class TwoHousesTest {
-    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(2));
+    private final SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(2));
     private final FakeHouse house = new FakeHouse(network);
     private final FakeHouse another = new FakeHouse(network, 4_711);
     private final FakeHouse.Node first = house.node("amber").manages().leads();

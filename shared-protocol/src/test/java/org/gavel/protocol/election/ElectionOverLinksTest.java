@@ -13,13 +13,14 @@ import org.gavel.protocol.heartbeat.HeartbeatSettings;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Links, detector and election together on simulated hosts: leaders die, others follow. */
 class ElectionOverLinksTest {
     @Test
     void shouldElectTheNextHighestEachTimeTheLeaderCrashes() {
-        SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(5));
+        SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(5));
         List<RingNode> nodes = ring(network, 7, new Random(5));
         nodes.get(0).startElection();
         network.run(500);
@@ -34,7 +35,7 @@ class ElectionOverLinksTest {
 
     @Test
     void shouldElectExactlyOneLivingLeaderPerEpochThoughDatagramsAreLostAndNodesCrash() {
-        long first = SimulatedNetwork.seedOr(1);
+        long first = TestSeed.or(1);
         int seeds = Long.getLong("gavel.seed") == null ? 60 : 1;
         for (long seed = first; seed < first + seeds; seed++) {
             Random random = new Random(seed);
@@ -55,7 +56,7 @@ class ElectionOverLinksTest {
 
     @Test
     void shouldAccuseNobodyOnALossyNetworkWithForgedHints() {
-        SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(8));
+        SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(8));
         network.faults(Faults.NONE.withLoss(5).withFalseHints(20));
         List<RingNode> nodes = ring(network, 5, new Random(8));
         nodes.get(0).startElection();
@@ -65,7 +66,7 @@ class ElectionOverLinksTest {
 
     @Test
     void shouldKnowWithin150MsThatAProcessOnTheSameMachineHasEnded() {
-        SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(6));
+        SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(6));
         List<RingNode> nodes = new ArrayList<>();
         for (int uid = 1; uid <= 4; uid++) {
             nodes.add(new RingNode(network.newHost("n" + uid, "one-machine"), uid, HeartbeatSettings.DEFAULT));

@@ -3,6 +3,7 @@ package org.gavel.protocol.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
@@ -38,7 +39,8 @@ class SingleAuctionsTest {
                     evening.entries().size()));
         }
 
-        List<SaleResult> sales = SingleAuctions.inCurrency(currency, evening.sales(), evening.entries(), List.of());
+        List<SaleResult> sales =
+                SingleAuctions.inCurrency(currency, Map.of(), evening.sales(), evening.entries(), List.of());
 
         assertThat(Ledger.of(sales, evening.entries()).bills())
                 .map(bill -> bill.guest().label() + " " + bill.format(bill.balanceCents()))
@@ -82,7 +84,7 @@ class SingleAuctionsTest {
         pay(evening, 50_00, "");
         evening.single("clock", new Uid(5), "Ann", 50_00);
 
-        assertThat(SingleAuctions.inCurrency("€", evening.sales(), evening.entries(), List.of()))
+        assertThat(SingleAuctions.inCurrency("€", Map.of(), evening.sales(), evening.entries(), List.of()))
                 .map(SaleResult::currency)
                 .containsExactly("", "", "€");
     }
@@ -106,7 +108,8 @@ class SingleAuctionsTest {
     }
 
     private static Stream<String> balancesInEuros(Evening evening) {
-        List<SaleResult> sales = SingleAuctions.inCurrency("€", evening.sales(), evening.entries(), List.of());
+        List<SaleResult> sales =
+                SingleAuctions.inCurrency("€", Map.of(), evening.sales(), evening.entries(), List.of());
         return Ledger.of(sales, evening.entries()).bills().stream().map(bill -> bill.format(bill.balanceCents()));
     }
 }

@@ -7,11 +7,12 @@ import java.util.stream.LongStream;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class DetoursTest {
-    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(1));
+    private final SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(1));
     private final Party sender = new Party(network.newHost("sender"), 0xA, 100);
     private final Party receiver = new Party(network.newHost("receiver"), 0xB, 100);
     private final Party relay = new Party(network.newHost("relay"), 0xC, 100);

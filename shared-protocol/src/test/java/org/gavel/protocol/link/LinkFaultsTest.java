@@ -17,10 +17,11 @@ import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
 import org.gavel.protocol.wire.Release;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 class LinkFaultsTest {
-    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(1));
+    private final SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(1));
     private final Party a = new Party(network.newHost("a"), 0xA, 100);
     private final Party b = new Party(network.newHost("b"), 0xB, 100);
 
@@ -227,7 +228,7 @@ class LinkFaultsTest {
 
     @Test
     void shouldRenewALinkThatThePeerHasForgotten() {
-        Party small = new Party(network.newHost("small"), 0xC, 100, LinkSettings.DEFAULTS.withLinksMax(1));
+        Party small = new Party(network.newHost("small"), 0xC, 100, LimitedLinks.of(LinkSettings.DEFAULTS.windowMessagesMax(), 1));
         a.sendNumbers(small, 1, 2);
         network.run(61_000);
         b.sendNumbers(small, 1, 2);
@@ -245,7 +246,7 @@ class LinkFaultsTest {
 
     @Test
     void shouldRefuseLinksBeyondTheTableWhileAllAreInUse() {
-        Party small = new Party(network.newHost("small"), 0xC, 100, LinkSettings.DEFAULTS.withLinksMax(1));
+        Party small = new Party(network.newHost("small"), 0xC, 100, LimitedLinks.of(LinkSettings.DEFAULTS.windowMessagesMax(), 1));
         small.send(a, number(1));
         small.send(b, number(1));
         network.run(100);

@@ -9,10 +9,11 @@ import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 class LinkLayerTest {
-    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(1));
+    private final SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(1));
     private final Party a = new Party(network.newHost("a"), 0xA, 100);
     private final Party b = new Party(network.newHost("b"), 0xB, 100);
 

@@ -12,6 +12,7 @@ import java.util.SplittableRandom;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,7 +25,7 @@ class LinkPropertyTest {
 
     @Test
     void shouldStayFifoExactlyOnceAndLiveThroughAnyTrouble() {
-        long first = SimulatedNetwork.seedOr(1);
+        long first = TestSeed.or(1);
         long last = System.getProperty("gavel.seed") == null ? 12 : first;
         for (long seed = first; seed <= last; seed++) {
             new Run(seed).check();

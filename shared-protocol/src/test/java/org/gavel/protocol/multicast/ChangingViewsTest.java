@@ -22,6 +22,7 @@ import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Message;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,7 +34,7 @@ class ChangingViewsTest {
 
     @Test
     void shouldAgreeWhoeverComesGoesAndReturns() {
-        long first = SimulatedNetwork.seedOr(1);
+        long first = TestSeed.or(1);
         long last = System.getProperty("gavel.seed") == null ? Integer.getInteger("gavel.views.seeds", Boolean.getBoolean("gavel.exhaustive") ? 500 : 25) : first;
         long judged = 0;
         for (long seed = first; seed <= last; seed++) {

@@ -9,10 +9,11 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 class FifoMulticastTest {
-    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(1));
+    private final SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(1));
     private final Member a = new Member(network.newHost("a"), 0xA);
     private final Member b = new Member(network.newHost("b"), 0xB);
     private final Member c = new Member(network.newHost("c"), 0xC);
@@ -301,7 +302,7 @@ class FifoMulticastTest {
 
     @Test
     void shouldAgreeThroughRandomTroubleAndCrashes() {
-        long first = SimulatedNetwork.seedOr(1);
+        long first = TestSeed.or(1);
         long last = System.getProperty("gavel.seed") == null ? 25 : first;
         for (long seed = first; seed <= last; seed++) {
             agree(seed);

@@ -14,11 +14,12 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Messages of long ago: of before one came, of stays that are over and forgotten. */
 class LongAwayTest {
-    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(1));
+    private final SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(1));
     private final Member a = new Member(network.newHost("a"), 0xA);
     private final Member b = new Member(network.newHost("b"), 0xB);
     private final Member c = new Member(network.newHost("c"), 0xC);

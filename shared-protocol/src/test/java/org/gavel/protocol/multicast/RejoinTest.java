@@ -7,6 +7,7 @@ import static org.gavel.protocol.multicast.Member.upTo;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * must still be delivered.
  */
 class RejoinTest {
-    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(1));
+    private final SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(1));
     private final Member a = new Member(network.newHost("a"), 0xA);
     private final Member b = new Member(network.newHost("b"), 0xB);
     private final Member c = new Member(network.newHost("c"), 0xC);

@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** b is so far behind that it gets an image of the state: it never installs a view that the others had, though it never left. */
 class SkippedViewsTest {
-    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(1));
+    private final SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(1));
     private final Member a = new Member(network.newHost("a"), 0xA);
     private final Member b = new Member(network.newHost("b"), 0xB);
     private final Member c = new Member(network.newHost("c"), 0xC);

@@ -14,6 +14,7 @@ import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.wire.DatagramCodec;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 class SecuredFilterTest {
@@ -21,7 +22,7 @@ class SecuredFilterTest {
     private static final ClusterKey KEY = ClusterKey.of(Phrase.parse("amber kite lemon otter wire"), HALL);
     private static final ClusterKey OTHER_KEY = ClusterKey.of(Phrase.parse("amber kite lemon otter wolf"), HALL);
 
-    private final SimulatedNetwork network = new SimulatedNetwork(SimulatedNetwork.seedOr(1));
+    private final SimulatedNetwork network = new SimulatedNetwork(TestSeed.or(1));
     private final List<byte[]> recorded = new ArrayList<>();
     private final Peer anna = new Peer("anna", KEY);
     private final Peer bert = new Peer("bert", KEY);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.SplittableRandom;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Whatever the bytes: a message, or a MalformedException with a sentence. */
@@ -20,7 +20,7 @@ class CodecFuzzTest {
 
     @Test
     void shouldEndWithAMessageOrASentenceWhateverTheBytes() {
-        long seed = SimulatedNetwork.seedOr(7);
+        long seed = TestSeed.or(7);
         SplittableRandom random = new SplittableRandom(seed);
         byte[][] good = goodDatagrams(seed);
         for (int i = 0; i < DATAGRAMS; i++) {
@@ -81,7 +81,7 @@ class CodecFuzzTest {
     }
 
     private void take(byte[] datagram, int length) throws MalformedException {
-        if (DatagramCodec.kind(datagram, length, CLUSTER) != DatagramCodec.Kind.OURS) {
+        if (DatagramCodec.kind(datagram, length, CLUSTER, false) != DatagramCodec.Kind.OURS) {
             return;
         }
         DatagramHeader header = DatagramCodec.header(datagram, length);

@@ -29,24 +29,24 @@ class DatagramCodecTest {
     @Test
     void shouldReadTheHeaderItWrote() throws MalformedException {
         byte[] bytes = datagram(HEADER);
-        assertThat(DatagramCodec.kind(bytes, bytes.length, CLUSTER)).isEqualTo(DatagramCodec.Kind.OURS);
+        assertThat(DatagramCodec.kind(bytes, bytes.length, CLUSTER, false)).isEqualTo(DatagramCodec.Kind.OURS);
         assertThat(DatagramCodec.header(bytes, bytes.length)).isEqualTo(HEADER);
     }
 
     @Test
     void shouldTellStrangersOtherClustersAndOtherVersionsApart() {
         byte[] bytes = datagram(HEADER);
-        assertThat(DatagramCodec.kind(new byte[0], 0, CLUSTER)).isEqualTo(DatagramCodec.Kind.FOREIGN);
-        assertThat(DatagramCodec.kind(bytes, 11, CLUSTER)).isEqualTo(DatagramCodec.Kind.FOREIGN);
-        assertThat(DatagramCodec.kind(bytes, bytes.length, CLUSTER + 1)).isEqualTo(DatagramCodec.Kind.OTHER_CLUSTER);
+        assertThat(DatagramCodec.kind(new byte[0], 0, CLUSTER, false)).isEqualTo(DatagramCodec.Kind.FOREIGN);
+        assertThat(DatagramCodec.kind(bytes, 11, CLUSTER, false)).isEqualTo(DatagramCodec.Kind.FOREIGN);
+        assertThat(DatagramCodec.kind(bytes, bytes.length, CLUSTER + 1, false)).isEqualTo(DatagramCodec.Kind.OTHER_CLUSTER);
         bytes[2]++;
         DatagramCodec.protect(bytes, bytes.length);
-        assertThat(DatagramCodec.kind(bytes, bytes.length, CLUSTER)).isEqualTo(DatagramCodec.Kind.OTHER_VERSION);
+        assertThat(DatagramCodec.kind(bytes, bytes.length, CLUSTER, false)).isEqualTo(DatagramCodec.Kind.OTHER_VERSION);
         bytes[3] |= (byte) DatagramHeader.REFUSAL;
         DatagramCodec.protect(bytes, bytes.length);
-        assertThat(DatagramCodec.kind(bytes, bytes.length, CLUSTER)).as("of any version").isEqualTo(DatagramCodec.Kind.REFUSAL);
+        assertThat(DatagramCodec.kind(bytes, bytes.length, CLUSTER, false)).as("of any version").isEqualTo(DatagramCodec.Kind.REFUSAL);
         bytes[0]++;
-        assertThat(DatagramCodec.kind(bytes, bytes.length, CLUSTER)).isEqualTo(DatagramCodec.Kind.FOREIGN);
+        assertThat(DatagramCodec.kind(bytes, bytes.length, CLUSTER, false)).isEqualTo(DatagramCodec.Kind.FOREIGN);
     }
 
     @Test
@@ -76,11 +76,11 @@ class DatagramCodecTest {
             byte[] damaged = bytes.clone();
             damaged[bit / 8] ^= (byte) (1 << bit % 8);
             boolean prefix = bit < 2 * 8 || bit >= 4 * 8 && bit < 12 * 8;
-            assertThat(DatagramCodec.kind(damaged, damaged.length, CLUSTER)).as("bit " + bit)
+            assertThat(DatagramCodec.kind(damaged, damaged.length, CLUSTER, false)).as("bit " + bit)
                     .isIn(prefix ? DatagramCodec.Kind.FOREIGN : DatagramCodec.Kind.DAMAGED, prefix ? DatagramCodec.Kind.OTHER_CLUSTER : DatagramCodec.Kind.DAMAGED);
         }
         for (int length = DatagramCodec.PREFIX_BYTES; length < bytes.length; length++) {
-            assertThat(DatagramCodec.kind(bytes, length, CLUSTER)).isEqualTo(DatagramCodec.Kind.DAMAGED);
+            assertThat(DatagramCodec.kind(bytes, length, CLUSTER, false)).isEqualTo(DatagramCodec.Kind.DAMAGED);
         }
     }
 

@@ -142,11 +142,4 @@ final class HappenedBefore {
             forced = done == 0;
         }
     }
-
-    /** Nodes in the order of their first event. */
-    Set<Uid> nodes() {
-        Set<Uid> nodes = new LinkedHashSet<>();
-        entries.forEach(entry -> nodes.add(entry.event().node()));
-        return nodes;
-    }
 }

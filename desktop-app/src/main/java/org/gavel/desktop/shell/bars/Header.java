@@ -57,11 +57,6 @@ public record Header(
      */
     public record Manager(Agreement agreement, String text, String note) {}
 
-    /** Describes the cluster of this feed. */
-    public static Header of(ClusterFeed feed, ClusterView view) {
-        return of(feed, view, view);
-    }
-
     /** Describes the cluster of this feed, with the manager of the view that is on show. */
     public static Header of(ClusterFeed feed, ClusterView view, ClusterView onShow) {
         State state = state(feed, view);

@@ -13,6 +13,7 @@ import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.client.GroupVerdict;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.AccountWords;
 import org.gavel.protocol.monitor.GroupAccount;
 
@@ -74,7 +75,7 @@ final class Latecomers {
     }
 
     List<String> status() {
-        return Tables.status(view().market().status(), List.of());
+        return Tables.status(view().market().status(), List.of(), Uid.NOBODY);
     }
 
     /** Somebody who has reached no node says nothing. */

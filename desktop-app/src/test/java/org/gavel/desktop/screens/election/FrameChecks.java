@@ -21,6 +21,7 @@ import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.NodeStatus;
 
 /** Compares the nodes and arrows of each frame with the simulation at the instant that the frame shows. */
 final class FrameChecks {
@@ -171,7 +172,8 @@ final class FrameChecks {
         long atMs = shown.nowMs();
         Map<Uid, Uid> drawn = new HashMap<>();
         Set<Integer> outside = Arrows.outside(shown);
-        Successors successors = Successors.of(shown.nodes(), node -> outside.contains(seats.indexOf(node.uid())));
+        Successors successors = Successors.of(
+                shown.nodes(), node -> outside.contains(seats.indexOf(node.uid())), NodeStatus::successor);
         for (Arrows.Arrow arrow : Arrows.of(shown)) {
             Uid from = seats.get(arrow.from());
             Uid to = seats.get(arrow.to());

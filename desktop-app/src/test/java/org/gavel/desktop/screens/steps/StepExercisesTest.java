@@ -23,9 +23,9 @@ import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.node.verification.simulation.SimulatedNode;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.monitor.LogLine;
 import org.gavel.protocol.monitor.LogPage;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +39,7 @@ class StepExercisesTest {
     private static final long BID_CENTS = 5_500;
 
     private final FxRobot robot = new FxRobot();
-    private final PausedAuction auction = new PausedAuction(SimulatedNetwork.seedOr(7), "mika");
+    private final PausedAuction auction = new PausedAuction(TestSeed.or(7), "mika");
     private final SimulatedNode auctioneer = auction.look(world -> world.active(PausedAuction.ID));
     /** These are in the order of their IDs, so the last one wins the election. */
     private final List<SimulatedNode> followers = auction.look(world -> world.followers(PausedAuction.ID));

@@ -86,10 +86,6 @@ public final class PictureFolder {
                 entries.stream().filter(entry -> files.contains(entry.file)).toList());
     }
 
-    public Path path() {
-        return path;
-    }
-
     /** Returns the number of picture files. */
     public int size() {
         return entries.size();

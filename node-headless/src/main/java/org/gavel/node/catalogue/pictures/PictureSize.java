@@ -1,8 +1,6 @@
 package org.gavel.node.catalogue.pictures;
 
-import java.util.Arrays;
 import java.util.Locale;
-import java.util.Optional;
 
 /** The sizes in which a picture is served. */
 public enum PictureSize {
@@ -15,11 +13,6 @@ public enum PictureSize {
 
     PictureSize(int sidePixels) {
         this.sidePixels = sidePixels;
-    }
-
-    /** Returns the size with this name in a URL. */
-    public static Optional<PictureSize> named(String name) {
-        return Arrays.stream(values()).filter(size -> size.word().equals(name)).findFirst();
     }
 
     /** Returns the limit of both width and height. */

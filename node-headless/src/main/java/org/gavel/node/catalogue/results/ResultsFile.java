@@ -20,7 +20,6 @@ import org.gavel.node.text.RegionalCsv;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.GrandTotal;
-import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.Proceeds;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.ledger.SellerNames;
@@ -68,11 +67,6 @@ public final class ResultsFile {
 
     private ResultsFile() {}
 
-    /** Writes the results of the whole event. A name that does not end in .xlsx gets CSV. */
-    public static void write(Path file, Ledger ledger, Locale region) throws IOException {
-        write(file, Report.ofEvent(ledger), BidsSheet.NONE, region);
-    }
-
     /** Writes a report as a workbook or as CSV. A failure leaves an earlier file as it was. */
     public static void write(Path file, Report report, BidsSheet bids, Locale region) throws IOException {
         ExportFile.Kind.SPREADSHEET.check(file);
@@ -88,10 +82,15 @@ public final class ResultsFile {
     private static byte[] csv(Report report, Locale region) {
         RegionalCsv csv = new RegionalCsv(region);
         StringBuilder text = new StringBuilder(RegionalCsv.BYTE_ORDER_MARK).append(csv.row(HEADERS));
-        items(report, row -> item(row, row.seller()))
+        items(report, row -> item(row, lotInCsv(row), row.seller()))
                 .forEach(row -> text.append(
                         csv.row(row.stream().map(cell -> field(csv, cell)).toList())));
         return text.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** CSV cannot mark a cell as text, so a spreadsheet would read the purchase 2/7 as a date. */
+    private static String lotInCsv(ResultRow row) {
+        return row.lot().replaceFirst("/(\\d+)$", " ($1)");
     }
 
     private static String field(RegionalCsv csv, Object cell) {
@@ -139,7 +138,7 @@ public final class ResultsFile {
         Map<String, String> titles = new HashMap<>();
         report.ledger().sales().forEach(sale -> titles.put(sale.saleId(), sale.title()));
         return items(report, row -> {
-            List<Object> cells = new ArrayList<>(item(row, sellers.forOrganisers(row.seller())));
+            List<Object> cells = new ArrayList<>(item(row, row.lot(), sellers.forOrganisers(row.seller())));
             String category = report.ledger().category(row);
             cells.add(spellings.computeIfAbsent(Names.key(category), key -> category));
             cells.add(titles.get(row.saleId()));
@@ -167,11 +166,11 @@ public final class ResultsFile {
                 BidsSheet.zone(paid.atMs()));
     }
 
-    private static List<Object> item(ResultRow row, String seller) {
+    private static List<Object> item(ResultRow row, String lot, String seller) {
         boolean sold = row.isSold();
         boolean hammer = row.differsFromHammer();
         return cells(
-                row.lot().replaceFirst("/(\\d+)$", " ($1)"), // A spreadsheet would read the purchase 2/7 as a date.
+                lot,
                 row.title(),
                 ResultWords.bidder(row),
                 ResultWords.price(row),

@@ -30,11 +30,6 @@ public final class Tables {
 
     private Tables() { }
 
-    /** @param web the lines about the nodes that serve phones */
-    public static List<String> status(ClusterStatus status, List<String> web) {
-        return status(status, web, Uid.NOBODY);
-    }
-
     /** @param reader the ID of the user, whose own waiting bid is pointed out */
     public static List<String> status(ClusterStatus status, List<String> web, Uid reader) {
         Map<String, String> names = names(status.nodes());

@@ -32,10 +32,6 @@ public record StrayCopies(List<Computer> unreached, List<String> removed) {
         return profile.get(EventField.REMOVED_WHILE_OFF).lines().toList();
     }
 
-    public boolean isEmpty() {
-        return unreached.isEmpty() && removed.isEmpty();
-    }
-
     /** Returns the names of all these computers. */
     public List<String> names() {
         return Stream.concat(unreached.stream().map(Computer::name), removed.stream())

@@ -7,9 +7,4 @@ package org.gavel.node.server.catalogue;
  * @param owner the key of a user who may change only their own items; empty for an operator, and for everybody in a
  *     cluster without operators
  */
-public record Author(String requestId, String owner) {
-    /** Returns true if this author may change an item that was added with this {@link #owner}. */
-    public boolean mayChange(String itemOwner) {
-        return owner.isEmpty() || owner.equals(itemOwner);
-    }
-}
+public record Author(String requestId, String owner) {}

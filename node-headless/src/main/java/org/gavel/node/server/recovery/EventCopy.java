@@ -5,7 +5,6 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -72,10 +71,6 @@ public final class EventCopy {
 
     private void add(long group, Log log) {
         logs.merge(group, log, BinaryOperator.maxBy(BY_RECENCY));
-    }
-
-    Map<Long, Log> logs() {
-        return Collections.unmodifiableMap(logs);
     }
 
     /** Returns the state of the ring, which is empty if nothing of it can be read. */

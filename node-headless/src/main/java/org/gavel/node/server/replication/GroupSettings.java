@@ -52,13 +52,4 @@ public record GroupSettings(long takeOverTimeoutMs, long commitDelayMs, long def
         return new GroupSettings(1_000, 20, 5, 1_000, 500, 256, DatagramCodec.BATCH_BYTES, 192 << 10, 64 << 10, 64 << 20, 10_000, NEVER, 16_384, 16_384, listBytesMax,
             10_000, 1_024);
     }
-
-    /** The same with small limits, so that tests reach snapshots, pieces and retirement soon. */
-    static GroupSettings small(int snapshotEvery, int sessions) {
-        return small(snapshotEvery, sessions, 0);
-    }
-
-    static GroupSettings small(int snapshotEvery, int sessions, long deferMs) {
-        return new GroupSettings(1_000, 20, deferMs, 2_000, 500, 16, 600, 700, 300, 64 << 20, snapshotEvery, 1_000, 256, 64, 64 << 10, sessions, 1_024);
-    }
 }

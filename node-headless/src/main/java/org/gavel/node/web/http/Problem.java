@@ -76,10 +76,6 @@ public final class Problem extends RuntimeException {
         return status;
     }
 
-    public String code() {
-        return code;
-    }
-
     Reply reply() {
         String title = HttpStatus.getMessage(status);
         Body body = Body.json(Json.object(

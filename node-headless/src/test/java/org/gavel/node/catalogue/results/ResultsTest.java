@@ -92,8 +92,8 @@ class ResultsTest {
     void shouldEscapeNamesInEverySpreadsheetAndPage() throws IOException {
         Path csv = folder.resolve("results.csv");
         Path workbook = folder.resolve("results.xlsx");
-        ResultsFile.write(csv, evening(), Locale.GERMANY);
-        ResultsFile.write(workbook, evening(), Locale.GERMANY);
+        ResultsFile.write(csv, Report.ofEvent(evening()), BidsSheet.NONE, Locale.GERMANY);
+        ResultsFile.write(workbook, Report.ofEvent(evening()), BidsSheet.NONE, Locale.GERMANY);
 
         assertThat(Files.readString(csv)).startsWith("\ufeffitem;").contains("\"'=HYPERLINK(\"\"x\"\")<b>\";1,00;");
         try (InputStream in = Files.newInputStream(workbook);
@@ -113,8 +113,8 @@ class ResultsTest {
 
     @Test
     void shouldRecogniseItsOwnFilesIncludingThoseOfEarlierVersions() throws IOException {
-        ResultsFile.write(folder.resolve("new.csv"), evening(), Locale.US);
-        ResultsFile.write(folder.resolve("new.XLSX"), evening(), Locale.US);
+        ResultsFile.write(folder.resolve("new.csv"), Report.ofEvent(evening()), BidsSheet.NONE, Locale.US);
+        ResultsFile.write(folder.resolve("new.XLSX"), Report.ofEvent(evening()), BidsSheet.NONE, Locale.US);
         ExportFile.writePage(
                 folder.resolve("new.html"), PaddleCards.html(GuestLanguage.of(Locale.GERMAN), "", List.of()));
         Files.writeString(folder.resolve("old.csv"), "\ufeffitem;title;bidder;price;premium;to pay;seller\r\n");

@@ -90,7 +90,7 @@ class SellersAndPaymentsTest {
                 List.of(SaleResults.of(sale)),
                 List.of(payment(1, PaymentMethod.CARD, 20_00), payment(2, PaymentMethod.CASH, -5_00)));
         Path file = folder.resolve("results.xlsx");
-        ResultsFile.write(file, ledger, Locale.US);
+        ResultsFile.write(file, Report.ofEvent(ledger), BidsSheet.NONE, Locale.US);
 
         try (ReadableWorkbook saved = new ReadableWorkbook(file.toFile())) {
             assertThat(saved.getSheets().map(sheet -> sheet.getName()))
@@ -116,7 +116,7 @@ class SellersAndPaymentsTest {
         TimeZone usual = TimeZone.getDefault();
         TimeZone.setDefault(TimeZone.getTimeZone("Europe/Berlin"));
         try {
-            ResultsFile.write(file, ledger, Locale.US);
+            ResultsFile.write(file, Report.ofEvent(ledger), BidsSheet.NONE, Locale.US);
         } finally {
             TimeZone.setDefault(usual);
         }

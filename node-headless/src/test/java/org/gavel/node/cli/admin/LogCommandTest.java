@@ -12,6 +12,7 @@ import java.util.List;
 import org.gavel.node.cli.Program;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.host.disk.FileStore;
+import org.gavel.protocol.host.disk.Fsync;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,7 +45,11 @@ class LogCommandTest {
 
     private FileStore open() throws IOException {
         return FileStore.open(
-                data.resolve("log"), Runnable::run, program.err::add, failure -> program.err.add(failure.getMessage()));
+                data.resolve("log"),
+                Fsync.SYSTEM,
+                Runnable::run,
+                program.err::add,
+                failure -> program.err.add(failure.getMessage()));
     }
 
     private static LogEntry bid(long before, long index, long cents, String name) {

@@ -17,6 +17,7 @@ import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.host.disk.FileStore;
+import org.gavel.protocol.host.disk.Fsync;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.GuestContacts;
@@ -127,7 +128,11 @@ class LogSecretsTest {
             entries.add(entry.bytes());
         }
         try (FileStore store = FileStore.open(
-                data.resolve("log"), Runnable::run, program.err::add, e -> program.err.add(e.getMessage()))) {
+                data.resolve("log"),
+                Fsync.SYSTEM,
+                Runnable::run,
+                program.err::add,
+                e -> program.err.add(e.getMessage()))) {
             store.storePromise(0x2a, 3, 0xbee, () -> {});
             store.storeEntries(0x2a, 1, entries, () -> {});
         }

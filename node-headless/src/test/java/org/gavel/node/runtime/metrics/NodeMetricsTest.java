@@ -29,6 +29,7 @@ import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.node.server.ServerNode;
 import org.gavel.node.server.context.NodeSettings;
 import org.gavel.protocol.host.disk.FileStore;
+import org.gavel.protocol.host.disk.Fsync;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.host.udp.DurableState;
 import org.gavel.protocol.host.udp.UdpHost;
@@ -64,7 +65,8 @@ class NodeMetricsTest {
         metrics = NodeMetrics.open(new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, 1}), 0));
         host = UdpHost.open(
                 UdpHostSettings.of(BindAddress.resolve("loopback"), NodeProcesses.freePort()),
-                new DurableState(thread -> store = FileStore.open(disk, thread, damage -> {}, failure -> {}), 1));
+                new DurableState(
+                        thread -> store = FileStore.open(disk, Fsync.SYSTEM, thread, damage -> {}, failure -> {}), 1));
         NodeSettings settings = new NodeSettings(
                 CLUSTER, new Uid(42), 1, "amber", host.process(), NodeSettings.HEARTBEAT_MS, 2, 3, 0, false, true);
         node = new ServerNode(settings, host, ItemCatalogue.samples().items(), sentence -> {});

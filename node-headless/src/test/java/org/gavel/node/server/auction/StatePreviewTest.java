@@ -15,6 +15,7 @@ import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
+import org.gavel.testing.Attendance;
 import org.junit.jupiter.api.Test;
 
 /** Tests the copy of a paused auction's state that includes its uncommitted entries. */
@@ -80,7 +81,7 @@ class StatePreviewTest {
     }
 
     private void join(int guest) {
-        append(new Uid(guest), AuctionCommand.join("Guest " + guest));
+        append(new Uid(guest), Attendance.join("Guest " + guest));
     }
 
     private void append(Uid client, byte[] command) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** A candidate that lacks more than the others' logs go back is sent a snapshot. What of it comes when the take-over is over is no word of a leader. */
 class FetchedSnapshotTest {
-    private final TestCluster c = TestCluster.of(26, GroupSettings.small(10, 10), 3, 1, 2, 3);
+    private final TestCluster c = TestCluster.of(26, SmallSettings.of(10, 10, 0), 3, 1, 2, 3);
     private final TestNode candidate = c.node(1);
     private final TestNode source = c.node(2);
 

@@ -129,7 +129,7 @@ class NewcomerTest {
     /** The others would need its log, should the leader end before one of the new acceptors knows of the change. */
     @Test
     void shouldNotTellByAnImageThatAnAcceptorIsPutOutBeforeTheNewOnesKnow() {
-        GroupSettings small = GroupSettings.small(50, 10);
+        GroupSettings small = SmallSettings.of(50, 10, 0);
         GroupSettings fewReplies = new GroupSettings(small.takeOverTimeoutMs(), small.commitDelayMs(), 0, small.stallMs(), small.queueTimeoutMs(), small.nearlyThereEntries(),
             small.appendBytesMax(), small.fetchBytesMax(), small.snapshotPieceBytes(), small.snapshotBytesMax(), small.snapshotEveryEntries(), small.learnerLogBytesMax(),
             small.uncommittedMax(), small.queuedMax(), small.bodyBytesMax(), small.sessionsMax(), 8);

@@ -152,7 +152,7 @@ class ReplicaTest {
 
     @Test
     void shouldWriteWhatOnePassBringsThoughTheLogKeepsLess() {
-        Replica replica = new Replica(25, 5, node.host, node, node, GroupSettings.small(10, 10), () -> storedCalls++, (entry, outcome) -> { });
+        Replica replica = new Replica(25, 5, node.host, node, node, SmallSettings.of(10, 10, 0), () -> storedCalls++, (entry, outcome) -> { });
         replica.start(cluster.base, true);
         sequence(replica, 45);
         replica.commitTo(45);

@@ -75,7 +75,7 @@ class ReplicatedGroupTest {
     /** Its first command is not the first of a new session: it was carried out before two others came. */
     @Test
     void shouldRefuseARetiredSessionsFirstCommandAlsoBehindASnapshotAndATakeOver() {
-        TestCluster c = TestCluster.of(20, GroupSettings.small(5, 2), 3, 1, 2, 3);
+        TestCluster c = TestCluster.of(20, SmallSettings.of(5, 2, 0), 3, 1, 2, 3);
         c.takeOver(c.node(3), 1);
         for (long client = 100; client <= 110; client++) {
             c.submit(c.node(3), client, 1);
@@ -159,7 +159,7 @@ class ReplicatedGroupTest {
 
     @Test
     void shouldReplaceAnAcceptorByANewcomerThatHoldsAll() {
-        TestCluster c = TestCluster.of(8, GroupSettings.small(20, 100), 4, 1, 2, 3);
+        TestCluster c = TestCluster.of(8, SmallSettings.of(20, 100, 0), 4, 1, 2, 3);
         TestNode leader = c.node(3);
         c.takeOver(leader, 1);
         for (int i = 1; i <= 55; i++) {

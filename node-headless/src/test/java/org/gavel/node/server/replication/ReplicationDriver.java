@@ -82,7 +82,7 @@ final class ReplicationDriver {
     ReplicationDriver(long seed, int count, long[] acceptors, boolean ending, boolean realLinks) {
         random = new SplittableRandom(seed);
         this.ending = ending;
-        GroupSettings settings = GroupSettings.small(10 + random.nextInt(40), CLIENTS + random.nextInt(3), seed % 5 == 0 ? 30 : 0); // long, as its wires are slow
+        GroupSettings settings = SmallSettings.of(10 + random.nextInt(40), CLIENTS + random.nextInt(3), seed % 5 == 0 ? 30 : 0); // long, as its wires are slow
         cluster = TestCluster.of(new TestCluster(seed, settings, realLinks), count, acceptors);
         cluster.wires.delayMaxMs = 1 + random.nextInt(12);
         for (int i = 0; i < CLIENTS; i++) {

@@ -56,7 +56,7 @@ class SessionTableTest {
 
     @Test
     void shouldRetireTheIdlestSession() {
-        SessionTable table = new SessionTable(GroupSettings.small(10, 2));
+        SessionTable table = new SessionTable(SmallSettings.of(10, 2, 0));
         apply(table, 1, 1, 1);
         apply(table, 2, 1, 1);
         apply(table, 1, 2, 1);
@@ -68,7 +68,7 @@ class SessionTableTest {
 
     @Test
     void shouldRememberTheLatestRetiredSessions() {
-        SessionTable table = new SessionTable(GroupSettings.small(10, 2));
+        SessionTable table = new SessionTable(SmallSettings.of(10, 2, 0));
         for (int client = 1; client <= SessionTable.RETIRED_MAX + 3; client++) {
             apply(table, client, 1, 1);
         }
@@ -104,8 +104,8 @@ class SessionTableTest {
 
     @Test
     void shouldNotChangeByBeingAsked() {
-        SessionTable asked = new SessionTable(GroupSettings.small(10, 2));
-        SessionTable notAsked = new SessionTable(GroupSettings.small(10, 2));
+        SessionTable asked = new SessionTable(SmallSettings.of(10, 2, 0));
+        SessionTable notAsked = new SessionTable(SmallSettings.of(10, 2, 0));
         for (SessionTable table : new SessionTable[] {asked, notAsked}) {
             index = 0;
             apply(table, 1, 1, 1);
@@ -118,10 +118,10 @@ class SessionTableTest {
 
     @Test
     void shouldComeBackFromASnapshotWithItsOrder() throws MalformedException {
-        SessionTable table = new SessionTable(GroupSettings.small(10, 2));
+        SessionTable table = new SessionTable(SmallSettings.of(10, 2, 0));
         apply(table, 2, 1, 1);
         apply(table, 1, 1, 1);
-        SessionTable copy = new SessionTable(GroupSettings.small(10, 2));
+        SessionTable copy = new SessionTable(SmallSettings.of(10, 2, 0));
         copy.decode(table.encode());
         assertThat(copy.encode()).isEqualTo(table.encode());
         apply(copy, 3, 1, 1);

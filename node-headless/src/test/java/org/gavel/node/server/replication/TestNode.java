@@ -15,6 +15,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.LimitedLinks;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.link.LinkSettings;
@@ -70,7 +71,7 @@ final class TestNode implements StateMachine, GroupListener, PeerHealth {
             public void onRoom(NodeRef peer) {
                 group.onRoom(peer);
             }
-        }, LinkSettings.DEFAULTS.withWindowMessagesMax(Wires.WINDOW));
+        }, LimitedLinks.of(Wires.WINDOW, LinkSettings.DEFAULTS.linksMax()));
         host.start(layer);
         return layer;
     }

@@ -13,7 +13,6 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gavel.node.TestProfile;
-import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.BidHistory;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.HistoryLine;
@@ -27,6 +26,7 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.testing.Attendance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,7 +179,7 @@ class BidHistoryTest {
     @Test
     void shouldKeepTheNameUnderWhichAClerkGaveEachCommand() throws MalformedException {
         sale.apply(SaleOnPaper.CLERK, SaleWord.bid("1", 40_00, ANNA).toBytesSignedBy("root"));
-        sale.apply(SaleOnPaper.CLERK, AuctionCommand.join("Clara"));
+        sale.apply(SaleOnPaper.CLERK, Attendance.join("Clara"));
         sale.apply(SaleOnPaper.CLERK, UNDO.toBytesSignedBy("Olga"));
         sale.say(SaleWord.paddle(ANNA, "Anna"));
         HistoryPage page = sale.firstLot();

@@ -27,6 +27,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.web.WebLimits;
 import org.gavel.protocol.wire.MessageCodec;
+import org.gavel.testing.Attendance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -85,7 +86,7 @@ class FullSaleTest {
         }
         for (int i = 0; i < CLIENTS; i++) {
             Uid client = new Uid(100_000 + i);
-            accept(client, 0, AuctionCommand.join(NAME));
+            accept(client, 0, Attendance.join(NAME));
             long cents = Money.AMOUNT_CENTS_MAX - 1;
             accept(client, 0, SaleWord.bid("lot-" + i, cents, 0).toBytes());
         }

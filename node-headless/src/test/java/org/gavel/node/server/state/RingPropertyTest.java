@@ -22,6 +22,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.testing.RingViews;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -108,8 +109,8 @@ class RingPropertyTest {
 
     private static RingView nextView(SplittableRandom random, RingView view) {
         int n = 1 + random.nextInt(9);
-        RingView changed = random.nextBoolean() ? view.without(List.of(new Uid(n)))
-                : view.with(List.of(new Member(RingLab.node(n, 1 + random.nextInt(3)), n)));
+        RingView changed = random.nextBoolean() ? RingViews.without(view, List.of(new Uid(n)))
+                : RingViews.with(view, List.of(new Member(RingLab.node(n, 1 + random.nextInt(3)), n)));
         return changed.next(1, changed.members().isEmpty() ? Uid.NOBODY : changed.members().get(0).uid());
     }
 

@@ -24,6 +24,7 @@ import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.testing.RingViews;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -251,7 +252,7 @@ class RingStateTest {
     @Test
     void shouldKeepMembersThatLeftTheViewUntilTheyAreReplaced() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
-        lab.install(ring.view().without(Set.of(new Uid(2))).next(1, new Uid(1)));
+        lab.install(RingViews.without(ring.view(), Set.of(new Uid(2))).next(1, new Uid(1)));
         assertThat(ring.directory().auction("lamp-1").orElseThrow().group().contains(new Uid(2))).isTrue();
         assertThat(lab.say(new DirectoryCommand.Members("lamp-1", RingLab.nodes(2, 3, 4, 5, 6))).accepted()).as("known ones may stay").isTrue();
     }
@@ -259,7 +260,7 @@ class RingStateTest {
     @Test
     void shouldCallARestartedNodeIdle() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
-        lab.install(ring.view().with(List.of(new Member(RingLab.node(2, 2), 9))).next(1, new Uid(1)));
+        lab.install(RingViews.with(ring.view(), List.of(new Member(RingLab.node(2, 2), 9))).next(1, new Uid(1)));
         assertThat(ring.duties().dutyOf(new Uid(2))).isEqualTo(Duty.IDLE);
         assertThat(ring.duties().idleNodes()).contains(RingLab.node(2, 2));
     }

@@ -13,6 +13,7 @@ import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.testing.Attendance;
 
 /**
  * Histories as a right house gives them: processes call at random, the servers' own {@link AuctionState} takes each call at some moment
@@ -127,12 +128,12 @@ final class RandomHistory {
         }
         byte[] command = switch (slot.op) {
             case BID -> AuctionCommand.bid(slot.amountCents, null);
-            case JOIN -> AuctionCommand.join("c");
-            default -> AuctionCommand.leave();
+            case JOIN -> Attendance.join("c");
+            default -> Attendance.leave();
         };
         if (slot.op == Op.BID && timeMs < DURATION_MS) {
             // As the client library does: it joins before its first bid.
-            auction.apply(timeMs, slot.id(), AuctionCommand.join("c"));
+            auction.apply(timeMs, slot.id(), Attendance.join("c"));
         }
         AuctionSnapshot before = fault != null && called > faultAfter ? auction.snapshot() : null;
         Outcome outcome = auction.apply(timeMs, slot.id(), command);

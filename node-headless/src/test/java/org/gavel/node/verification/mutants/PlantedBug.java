@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import org.gavel.node.server.replication.modelcheck.PatchFolder;
 import org.gavel.node.verification.mutation.Patch;
 import org.gavel.node.verification.mutation.compiler.PatchCompiler;
 import org.gavel.node.verification.mutation.compiler.PatchFiles;
@@ -19,7 +20,7 @@ record PlantedBug(Patch patch, Path file) {
 
     /** All there are, by name. */
     static List<PlantedBug> all() {
-        return FOLDERS.stream().flatMap(folder -> PatchFiles.list(Project.directory().resolve(folder)).stream()).map(PlantedBug::read)
+        return FOLDERS.stream().flatMap(folder -> PatchFolder.list(Project.directory().resolve(folder)).stream()).map(PlantedBug::read)
             .sorted(Comparator.comparing(PlantedBug::name)).toList();
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.protocol.host.simulation.Sent;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceKind;
@@ -14,11 +13,12 @@ import org.gavel.protocol.wire.DatagramHeader;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Checks that busy nodes stand for manager only while elections are failing. */
 class ManagerCandidatesTest {
-    private final World world = new World(SimulatedNetwork.seedOr(1), WorldSettings.DEFAULTS.withLasting(true));
+    private final World world = new World(TestSeed.or(1), WorldSettings.DEFAULTS.withLasting(true));
     private final List<Uid> nominees = new ArrayList<>();
     private List<Uid> busy;
 

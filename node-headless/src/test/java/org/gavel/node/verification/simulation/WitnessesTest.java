@@ -6,16 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a manager gives up no member that most of the ring still reaches (protocol.md section 5). */
 class WitnessesTest {
     private static final long PATIENCE_MS = 60_000;
 
-    private final World world = new World(SimulatedNetwork.seedOr(1));
+    private final World world = new World(TestSeed.or(1));
 
     private void start(int nodes) {
         world.network().withoutDetours();

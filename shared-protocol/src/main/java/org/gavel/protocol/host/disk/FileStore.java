@@ -116,20 +116,6 @@ public final class FileStore implements Store, AutoCloseable {
         this.onFailure = onFailure;
     }
 
-    /**
-     * Loads the store from a directory, which is created if necessary.
-     *
-     * @param hostThread runs the callbacks of completed writes
-     * @param onDamage receives a message for each file that was set aside
-     * @param onFailure receives the exception of a failed write, on another thread
-     * @throws NewerFormatException if a newer version wrote the files
-     */
-    public static FileStore open(
-            Path directory, Executor hostThread, Consumer<String> onDamage, Consumer<IOException> onFailure)
-            throws IOException {
-        return open(directory, Fsync.SYSTEM, hostThread, onDamage, onFailure);
-    }
-
     /** Opens a store with the given disk operations, which lets tests simulate the disk. */
     public static FileStore open(
             Path directory, Fsync disk, Executor hostThread, Consumer<String> onDamage, Consumer<IOException> onFailure)

@@ -310,11 +310,6 @@ public final class SimulatedNetwork {
         return "seed " + seed + " at " + nowMs() + " ms (replay with -Dgavel.seed=" + seed + ")\n" + String.join("\n", recorder.recent());
     }
 
-    /** The seed to run: {@code -Dgavel.seed=N} if given, else {@code standard}. */
-    public static long seedOr(long standard) {
-        return Long.getLong("gavel.seed", standard);
-    }
-
     // ---------------------------------------------------------------- what hosts ask for
 
     Recorder recorder() {

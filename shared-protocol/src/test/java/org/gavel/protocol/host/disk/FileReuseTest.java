@@ -171,7 +171,7 @@ class FileReuseTest {
         Files.writeString(spare(), "Its log was set aside.");
         Files.writeString(folder.resolve("group-7.log.new"), "This was a spare file.");
 
-        FileStore.open(folder, Runnable::run, Assertions::fail, Assertions::fail)
+        FileStore.open(folder, Fsync.SYSTEM, Runnable::run, Assertions::fail, Assertions::fail)
                 .close();
 
         assertThat(folder.toFile().list()).containsExactly(FileStore.FACTS_FILE);
@@ -203,7 +203,7 @@ class FileReuseTest {
         try (JournalReader reader = JournalReader.open(log())) {
             assertThat(readAll(reader)).containsExactly("three");
         }
-        try (FileStore store = FileStore.open(folder, Runnable::run, damage -> {}, Assertions::fail)) {
+        try (FileStore store = FileStore.open(folder, Fsync.SYSTEM, Runnable::run, damage -> {}, Assertions::fail)) {
             assertThat(store.fact("any")).isEmpty();
         }
     }

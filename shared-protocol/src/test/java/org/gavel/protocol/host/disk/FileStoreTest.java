@@ -34,6 +34,7 @@ class FileStoreTest {
     private FileStore open() throws IOException {
         return FileStore.open(
                 directory,
+                Fsync.SYSTEM,
                 completions::add,
                 damages::add,
                 failure -> completions.add(() -> {
@@ -161,7 +162,7 @@ class FileStoreTest {
     @Test
     void shouldAcknowledgeAWriteBeforeItPreallocates() throws Exception {
         List<Long> sizes = new ArrayList<>();
-        try (FileStore store = FileStore.open(directory, Runnable::run, damages::add, Assertions::fail)) {
+        try (FileStore store = FileStore.open(directory, Fsync.SYSTEM, Runnable::run, damages::add, Assertions::fail)) {
             store.storeEntries(
                     GROUP,
                     1,
@@ -176,7 +177,7 @@ class FileStoreTest {
     @Test
     void shouldReportAPreallocationToTheMeter() throws Exception {
         long[] meteredGrowth = {0};
-        try (FileStore store = FileStore.open(directory, Runnable::run, damages::add, Assertions::fail)) {
+        try (FileStore store = FileStore.open(directory, Fsync.SYSTEM, Runnable::run, damages::add, Assertions::fail)) {
             store.measure(new DiskMeter() {
                 @Override
                 public void onWriteStarted() {

@@ -12,10 +12,11 @@ import org.gavel.protocol.host.Host.ProcessState;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
 class SimulatedNetworkTest {
-    private final SimulatedNetwork net = new SimulatedNetwork(SimulatedNetwork.seedOr(7));
+    private final SimulatedNetwork net = new SimulatedNetwork(TestSeed.or(7));
 
     /** Notes what a host hears. */
     private static final class Ear implements DatagramReceiver {

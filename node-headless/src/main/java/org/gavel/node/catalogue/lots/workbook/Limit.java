@@ -22,10 +22,6 @@ enum Limit {
         this.excess = excess;
     }
 
-    int max() {
-        return max;
-    }
-
     void check(long amount) throws WorkbookException {
         if (amount > max) {
             throw new WorkbookException(String.format(Locale.ROOT, excess, max)

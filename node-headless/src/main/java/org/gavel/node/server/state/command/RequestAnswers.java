@@ -56,11 +56,6 @@ public final class RequestAnswers {
         return missing;
     }
 
-    /** Stores the outcome, unless the request already has an answer. */
-    public void put(String requestId, RingOutcome outcome) {
-        put(requestId, outcome, RefusalCode.OTHER);
-    }
-
     public void put(String requestId, RingOutcome outcome, RefusalCode code) {
         String reason = outcome.reason().length() <= REASON_CHARS_MAX ? outcome.reason() : TOO_LONG;
         answers.putIfAbsent(requestId, new Answer(reason, code == RefusalCode.OTHER ? "" : code.word()));

@@ -5,23 +5,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.gavel.node.verification.mutation.Patch;
 
 /** Finds and reads patch files in the source tree. */
 public final class PatchFiles {
     private PatchFiles() {}
-
-    /** Returns the patch files in a folder, sorted by name. */
-    public static List<Path> list(Path folder) {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> file.toString().endsWith(Patch.SUFFIX))
-                    .sorted()
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
 
     /**
      * Reads a patch and names it after its file.

@@ -51,10 +51,6 @@ final class AuctionModel {
         this.key = key;
     }
 
-    String auctionId() {
-        return auctionId;
-    }
-
     /** The entry that opens it is committed. */
     boolean isOpened() {
         return opened;
@@ -83,11 +79,6 @@ final class AuctionModel {
 
     long priceCents() {
         return sale == null ? lead.priceCents() : sale.soldCents();
-    }
-
-    /** Index of the entry that ended it, or 0. */
-    long endIndex() {
-        return endIndex;
     }
 
     /** Where the bid of this note stands, or 0. */

@@ -23,7 +23,7 @@ record Mutation(Patch patch) {
     private static final Path FOLDER = Path.of("src/test/resources/modelcheck");
 
     static List<Mutation> all() {
-        return PatchFiles.list(FOLDER).stream()
+        return PatchFolder.list(FOLDER).stream()
                 .map(file -> new Mutation(PatchFiles.read(file, List.of("says", "world"))))
                 .toList();
     }

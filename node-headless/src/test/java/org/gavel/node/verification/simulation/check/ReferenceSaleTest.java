@@ -29,6 +29,7 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
+import org.gavel.testing.Attendance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -122,7 +123,7 @@ class ReferenceSaleTest {
             case 15 ->
                 SaleWord.paddle(random.nextInt(9), onceIn(3) ? "Anna" : "Hall").toBytes();
             case 16 -> (onceIn(9) ? SaleWord.clerk() : onceIn(9) ? SaleWord.end() : SaleWord.call()).toBytes();
-            case 17 -> onceIn(2) ? AuctionCommand.leave() : AuctionCommand.join(onceIn(2) ? "Anna" : "");
+            case 17 -> onceIn(2) ? Attendance.leave() : Attendance.join(onceIn(2) ? "Anna" : "");
             case 18 -> (onceIn(2) ? SaleWord.accept(lot()) : SaleWord.reoffer(lot(), "")).toBytes();
             case 19, 20 ->
                 SaleWord.restore(NUMBERS[random.nextInt(NUMBERS.length)]).toBytes();

@@ -8,14 +8,14 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.host.Store;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.link.Links;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Deletes the replica of a node that has slept through the auction's end, and so has no result in memory. */
 class StoredDataCheckTest {
-    private final World world = new World(SimulatedNetwork.seedOr(1), WorldSettings.DEFAULTS.withLasting(true));
+    private final World world = new World(TestSeed.or(1), WorldSettings.DEFAULTS.withLasting(true));
     private SimulatedNode sleeper;
 
     @BeforeEach

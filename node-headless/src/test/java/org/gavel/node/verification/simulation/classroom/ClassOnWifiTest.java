@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import org.gavel.node.TestProfile;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
-import org.gavel.protocol.host.simulation.SimulatedNetwork;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Plays a few seeds of the scoreboard's hardest cells, with thirty nodes. */
 class ClassOnWifiTest {
-    private static final long FIRST_SEED = SimulatedNetwork.seedOr(1);
+    private static final long FIRST_SEED = TestSeed.or(1);
     private static final int SEEDS = Integer.getInteger("gavel.seeds", TestProfile.size(2, 10));
 
     @ParameterizedTest
