@@ -133,7 +133,7 @@ class NextStepTest {
 
     @Test
     void shouldSayWhichTotalIncludesThePremiums() {
-        sale = evening.add("Late evening", SaleWay.LIVE, 100);
+        sale = evening.add("late", "Late evening", SaleWay.LIVE, 100);
         sellEverything();
 
         studio.awaitText("#sales-total", "€150 so far, without premiums");
