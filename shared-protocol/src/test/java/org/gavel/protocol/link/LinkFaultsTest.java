@@ -17,6 +17,7 @@ import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
 import org.gavel.protocol.wire.Release;
+import org.gavel.testing.LimitedLinks;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 

@@ -15,7 +15,6 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.link.LimitedLinks;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.link.LinkSettings;
@@ -25,6 +24,7 @@ import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.Trust;
+import org.gavel.testing.LimitedLinks;
 
 /** One start of one node with one group, and a state machine that shows every difference. */
 final class TestNode implements StateMachine, GroupListener, PeerHealth {
