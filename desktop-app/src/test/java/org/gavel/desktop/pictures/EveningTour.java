@@ -77,13 +77,13 @@ final class EveningTour {
 
     /** Adds a sale without lots, and returns its ID. */
     String add(String title, SaleWay way) {
-        return add(way.name().toLowerCase(Locale.ROOT), title, way, 0);
+        return add(title, way, 0);
     }
 
-    String add(String name, String title, SaleWay way, int premiumPermille) {
+    String add(String title, SaleWay way, int premiumPermille) {
         SaleTerms terms = new SaleTerms(
                 way, way == SaleWay.LIVE ? 0 : LOT_MS, 0, 0, premiumPermille, sample.currency(), Steps.USUAL);
-        SaleRequest request = SaleRequest.of(name, sample.title(title), terms);
+        SaleRequest request = SaleRequest.of(way.name().toLowerCase(Locale.ROOT), sample.title(title), terms);
         return studio.answer(studio.app().house().startSale(request)).auctionId();
     }
 

@@ -7,20 +7,15 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import javafx.scene.Scene;
 import javafx.scene.image.Image;
 import org.gavel.desktop.export.PngFile;
-import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.timeline.DrawnElections;
 import org.gavel.desktop.shell.snapshot.Handout;
-import org.gavel.desktop.shell.snapshot.NotesPage;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
-import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.testing.WatchedWorld;
-import org.gavel.desktop.ui.NotesPart;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -178,22 +173,17 @@ class HandoutTest {
         try (TestWindow window =
                 TestWindow.open(new FakeFeed(), TestWindow.preferences().withDark(false), false)) {
             return TestWindow.call(() -> {
-                NotesPage page = new NotesPage(
-                        new NotesPage.Content(NotesPart.PAGE, "lab", watched.view(), List.of(), ""),
-                        Optional.empty(),
-                        VirtualTime.clock());
-                Scene scene = new Scene(page);
-                scene.getStylesheets().setAll(window.window().scene().getStylesheets());
-                page.setStyle("-fx-font-size: " + Preferences.FONT_PX + "px;");
-                page.applyCss();
+                Scene scene = HandoutScene.of(watched.view(), window.window().scene());
                 Image picture = scene.snapshot(null);
                 String folder = System.getProperty("gavel.review");
                 if (folder != null) {
                     PngFile.write(picture, Path.of(folder, "handout-" + name + ".png"));
                 }
                 assertThat(Legibility.check(scene, Sample.USUAL)).isEmpty();
-                return page.lookupAll(".handout-arrow.token").size()
-                        + page.lookupAll(".handout-arrow.announcement").size();
+                return scene.getRoot().lookupAll(".handout-arrow.token").size()
+                        + scene.getRoot()
+                                .lookupAll(".handout-arrow.announcement")
+                                .size();
             });
         }
     }

@@ -66,6 +66,27 @@ class ManualPictures {
         tour(width, height, name -> folder.resolve(name + "-" + width + "x" + height + ".png"));
     }
 
+    /** Writes the handout of the election that the animation shows. */
+    @Test
+    @DisabledIfSystemProperty(named = REVIEW, matches = ".+")
+    void handout() {
+        try (Studio studio = new Studio(ANIMATION_WIDTH, ANIMATION_HEIGHT)) {
+            TestWindow.run(() -> studio.app()
+                    .preferences()
+                    .set(studio.app().preferences().get().withDark(false)));
+            Tour tour = new Tour(studio, Sample.USUAL, (state, scene) -> {});
+            tour.bidOnLamp();
+            tour.killAuctioneer();
+            studio.passUntil("the result is shown", () -> studio.shows(Tour.RESULT));
+            Scene page = TestWindow.call(
+                    () -> HandoutScene.of(studio.view(), studio.app().scene()));
+
+            assertThat(TestWindow.call(() -> Legibility.check(page, Sample.USUAL)))
+                    .isEmpty();
+            write(snapshot(page), PICTURES.resolve("handout.png"));
+        }
+    }
+
     /** Records a kill, its election and the next bid at the pace at which the app plays them. */
     @Test
     @DisabledIfSystemProperty(named = REVIEW, matches = ".+")

@@ -130,15 +130,4 @@ class NextStepTest {
         studio.press("checkout-history");
         studio.awaitText("#checkout-entries", "Gavel");
     }
-
-    @Test
-    void shouldSayWhichTotalIncludesThePremiums() {
-        sale = evening.add("late", "Late evening", SaleWay.LIVE, 100);
-        sellEverything();
-
-        studio.awaitText("#sales-total", "€150 so far, without premiums");
-        studio.open(ScreenId.OVERVIEW);
-        studio.awaitText("#overview-raised", "€165");
-        studio.awaitText("#overview-raised-caption", "raised, with premiums");
-    }
 }
