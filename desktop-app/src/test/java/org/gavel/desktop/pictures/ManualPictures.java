@@ -77,6 +77,8 @@ class ManualPictures {
             Tour tour = new Tour(studio, Sample.USUAL, (state, scene) -> {});
             tour.bidOnLamp();
             tour.killAuctioneer();
+            studio.passUntil("the election is played", () -> studio.shows("election-skip"));
+            studio.press("election-skip");
             studio.passUntil("the result is shown", () -> studio.shows(Tour.RESULT));
             Scene page = TestWindow.call(
                     () -> HandoutScene.of(studio.view(), studio.app().scene()));
