@@ -85,7 +85,13 @@ public final class LiveFeed implements ClusterFeed {
         });
     }
 
-    /** Opens a feed in the same way, and records its operations on auctions. */
+    /**
+     * Opens a feed that records its operations on auctions.
+     *
+     * @param localNodes the nodes that can be started from here, which end with this feed
+     * @throws IOException if no port is free
+     * @throws IllegalArgumentException if there is no such network interface or address
+     */
     public static LiveFeed open(FeedSettings settings, LocalNodes localNodes, AppHistory history) throws IOException {
         BindAddress bind = locate(settings);
         AtomicBoolean turnedAway = new AtomicBoolean();

@@ -34,7 +34,7 @@ public record Market(AuctionList list, ClusterStatus status, long atMs, String t
     /** Says what a new cluster waits for, or returns an empty string. */
     public String founding(int heard) {
         int missing = missingFounders(heard);
-        return missing == 0 ? "" : "A new cluster waits for " + status.founders() + " nodes before its first auction, and has " + machines(heard) + ". Start " + missing + " more.";
+        return missing == 0 ? "" : "A new cluster waits for " + status.founders() + " nodes before its first auction, and has " + machines(heard) + ". Start " + missing + " more, unless they are still starting.";
     }
 
     /** Returns true if the cluster has or had a sale of many lots. */

@@ -40,7 +40,7 @@ public final class Successors {
         }
     }
 
-    /** Reads the statuses in the same way, for another ring than the cluster's. */
+    /** Reads the statuses of a ring's nodes. Those that are absent count as failed, whatever they said last. */
     public static Successors of(
             List<NodeView> nodes, Predicate<NodeView> absent, Function<NodeStatus, String> successor) {
         Map<String, NodeStatus> known = new HashMap<>();

@@ -77,15 +77,18 @@ class ManualPictures {
             Tour tour = new Tour(studio, Sample.USUAL, (state, scene) -> {});
             tour.bidOnLamp();
             tour.killAuctioneer();
-            studio.passUntil("the election is played", () -> studio.shows("election-skip"));
-            studio.press("election-skip");
-            studio.passUntil("the result is shown", () -> studio.shows(Tour.RESULT));
+            studio.passUntil("the failover has ended", () -> studio.view()
+                    .elections()
+                    .latest()
+                    .filter(election -> election.account().cause().isFailure())
+                    .isPresent());
+            studio.pass(AFTER_MS);
             Scene page = TestWindow.call(
                     () -> HandoutScene.of(studio.view(), studio.app().scene()));
 
+            write(snapshot(page), PICTURES.resolve("handout.png"));
             assertThat(TestWindow.call(() -> Legibility.check(page, Sample.USUAL)))
                     .isEmpty();
-            write(snapshot(page), PICTURES.resolve("handout.png"));
         }
     }
 

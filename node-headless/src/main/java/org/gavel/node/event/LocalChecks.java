@@ -134,11 +134,8 @@ public final class LocalChecks {
             return "The event has not admitted this computer. " + Wsl.NAT.advice();
         }
         return "The event has not admitted this computer yet. If the event is paused, end the pause first, as the list"
-                + " of its computers advises. "
-                + Wsl.current()
-                        .map(Wsl::advice)
-                        .orElseGet(() ->
-                                "Otherwise " + Firewalls.advice(Computer.Platform.current(), "this computer") + ".");
+                + " of its computers advises. Otherwise "
+                + Firewalls.advice(Computer.Platform.current(), "this computer") + "." + Wsl.adviceSuffix();
     }
 
     /** Returns the cause and the remedy of a node's problem, or an empty string if there is none. */

@@ -61,7 +61,7 @@ class NetworksIT {
             lan.ip(1, "link add loopback0 type veth peer name nowhere");
             for (String command : List.of(status, "clusters --bind lan --port 46000")) {
                 assertThat(lan.start(1, wsl, command).ended().err())
-                        .contains("WSL 2", "mirrored mode", "Hyper-V firewall");
+                        .contains("WSL 2", "mirrored mode", "Hyper-V firewall", "--peer");
             }
         }
     }

@@ -133,7 +133,7 @@ final class StartModel {
         }
         boolean busy = status.nodes().stream().anyMatch(node -> node.auctionId() != null);
         return "An auction needs " + NODES_MIN + " idle nodes, but " + (idle == 0 ? "none is" : idle == 1 ? "only 1 is" : "only " + idle + " are") + " idle. "
-            + (busy ? "End a running auction, or add nodes." : "Add nodes.");
+            + (busy ? "End a running auction, or add nodes." : "Add nodes, unless some are still starting.");
     }
 
     boolean isComplete() {

@@ -27,7 +27,7 @@ record BillView(String guest, StyledText collection, List<Line> lines, List<Bala
         for (Bill bill : bills) {
             for (BillItem item : BillItem.of(ledger, bill)) {
                 String numbers = item.numbers().isEmpty() ? "" : " · No. " + String.join(", ", item.numbers());
-                String title = item.title() + numbers + (item.first().isCorrected() ? " (corrected)" : "");
+                String title = item.title() + (item.first().isCorrected() ? " (corrected)" : "") + numbers;
                 lines.add(new Line(item.lot(), title, item.first().saleTitle(), money(bill, item.priceCents())));
             }
             if (bill.premiumCents() != 0) {

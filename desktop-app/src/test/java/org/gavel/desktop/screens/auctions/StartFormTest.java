@@ -90,7 +90,8 @@ class StartFormTest extends AuctionsWindow {
         });
 
         assertThat(refusal)
-                .isEqualTo("A new cluster waits for 7 nodes before its first auction, and has 4. Start 3 more.");
+                .isEqualTo(
+                        "A new cluster waits for 7 nodes before its first auction, and has 4. Start 3 more, unless they are still starting.");
         assertThat(house.starts).isEmpty();
     }
 

@@ -90,7 +90,7 @@ class StartModelTest {
     @Test
     void shouldAskForIdleNodesOnlyOutsideAnEvent() {
         ClusterStatus noneIdle = new ClusterStatus("fair", "1", null, List.of(), List.of(), null);
-        assertThat(StartModel.lackOfNodes(noneIdle, false)).endsWith("Add nodes.");
+        assertThat(StartModel.lackOfNodes(noneIdle, false)).endsWith("Add nodes, unless some are still starting.");
         assertThat(StartModel.lackOfNodes(noneIdle, true)).isEmpty();
     }
 }

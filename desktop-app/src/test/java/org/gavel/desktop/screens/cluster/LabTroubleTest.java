@@ -69,7 +69,8 @@ class LabTroubleTest {
         startMachine(1);
         watch(6_000);
         assertThat(news())
-                .containsExactly("A new cluster waits for 7 nodes before its first auction, and has 4. Start 3 more.");
+                .containsExactly(
+                        "A new cluster waits for 7 nodes before its first auction, and has 4. Start 3 more, unless they are still starting.");
 
         startMachine(2);
         watch(6_000);

@@ -60,9 +60,10 @@ public final class ClustersCommand implements Callable<Integer> {
         if (searched.isLoopback()) {
             return " of this machine; use --bind lan to search the network";
         }
-        return Wsl.current()
-                .map(wsl -> ". " + wsl.advice())
-                .orElse("; if a firewall or the network drops broadcasts, name a machine with --peer HOST");
+        return Wsl.isCutOff()
+                ? ". " + Wsl.NAT.advice()
+                : "; if a firewall or the network drops broadcasts, name a machine with --peer HOST"
+                        + Wsl.current().map(wsl -> ". " + wsl.advice()).orElse("");
     }
 
     private void print(List<ClusterListing> found) {

@@ -111,7 +111,7 @@ public final class ClerkCommand extends BidderCommand {
                         "Examples:",
                         "  gavel-node clerk evening-1",
                         "  gavel-node clerk evening-1 47 130",
-                        "  gavel-node clerk evening-1 '#12 undo'",
+                        "  gavel-node clerk evening-1 \"#12 undo\"",
                         "  gavel-node clerk evening-1 sold");
     }
 

@@ -1,7 +1,6 @@
 package org.gavel.protocol.host.udp;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.gavel.protocol.identity.Address;
 
@@ -29,10 +28,8 @@ final class NetworkAdvice {
         }
         String searched = " Gavel searched on the network interface " + bind.card() + " ("
                 + bind.local().getHostAddress() + ")";
-        Optional<Wsl> wsl = Wsl.current();
-        if (wsl.isPresent()) {
-            return searched + (peers.isEmpty() ? "" : " and tried " + peerList) + ". "
-                    + wsl.get().advice();
+        if (Wsl.isCutOff()) {
+            return searched + (peers.isEmpty() ? "" : " and tried " + peerList) + ". " + Wsl.NAT.advice();
         }
         String ports = "UDP ports " + ports(settings.discoveryPort());
         String choice = bind.choice().isEmpty() ? "" : " " + bind.choice() + ".";
@@ -40,8 +37,8 @@ final class NetworkAdvice {
                 + (peers.isEmpty()
                         ? searched + "; if a node runs on another machine, a firewall may be blocking it: open " + ports
                                 + " there, and name that machine with --peer HOST."
-                        : searched + " and tried " + peerList + ": is that machine on, and are its " + ports
-                                + " open?");
+                        : searched + " and tried " + peerList + ": is that machine on, and are its " + ports + " open?")
+                + Wsl.adviceSuffix();
     }
 
     /** Describes the discovery port and the default range of the nodes' own ports. */

@@ -40,4 +40,9 @@ public enum Wsl {
     public String advice() {
         return advice;
     }
+
+    /** Returns a space and the advice, to follow the general advice when nobody answers, or nothing outside WSL 2. */
+    public static String adviceSuffix() {
+        return current().map(wsl -> " " + wsl.advice).orElse("");
+    }
 }
