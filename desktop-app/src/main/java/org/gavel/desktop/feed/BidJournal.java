@@ -82,7 +82,7 @@ final class BidJournal {
         return entered;
     }
 
-    /** The client keeps sending a bid after its timeout, so the bid's wait goes on. */
+    /** The client keeps sending a bid after its timeout, so the bid's wait continues. */
     private static Optional<CompletableFuture<BidResult>> lateAnswer(Throwable failure) {
         return failure instanceof NoAnswerException timeout ? timeout.lateAnswer() : Optional.empty();
     }

@@ -45,7 +45,7 @@ final class DiskNodes {
     void cutPower() throws InterruptedException {
         switchOff(nodes);
         // Their last statuses would still look like a ring.
-        Eventually.USUALLY.sees("no node is heard", cluster.watched()::statuses, List::isEmpty);
+        Eventually.USUALLY.sees("no node responds", cluster.watched()::statuses, List::isEmpty);
         nodes.replaceAll(node -> cluster.processes().start(node.launch()));
         awaitRing();
     }

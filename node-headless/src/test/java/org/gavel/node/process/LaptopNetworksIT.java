@@ -50,7 +50,7 @@ class LaptopNetworksIT {
         lan.start(1, List.of(), "node --bind lan --no-data");
         lan.awaitRing(1, 1, "--bind lan");
 
-        // The command listens only briefly, and lists whoever has answered by then.
+        // The command listens only briefly, and lists the nodes that have answered by then.
         lan.awaitAnswer(2, "clusters --bind lan", out -> out.contains("gavel"));
         assertThat(succeed(2, "status --bind lan")).contains("10.77.0.1");
         VirtualLan.Running node = lan.start(2, List.of(), "node --bind lan --no-data");
