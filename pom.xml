@@ -155,6 +155,31 @@
       </properties>
     </profile>
     <profile>
+      <!-- The app's module would fail on a JavaFX jar that does not exist, before any rule of its own could run. -->
+      <id>arm-on-windows</id>
+      <activation><os><family>windows</family><arch>aarch64</arch></os></activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>processor</id>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <rules>
+                    <alwaysFail>
+                      <message>JavaFX has no libraries for an ARM JDK on Windows. Use an x64 JDK, which also runs on this computer: install one, set JAVA_HOME to it, and build again. Only the node builds with this JDK, by: mvn -Dquick "-Denforcer.skip" -pl node-headless -am package</message>
+                    </alwaysFail>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Adds the tests that are tagged "ci". Warnings fail only here and in 'release', because a user's JDK may have new ones. -->
       <id>ci</id>
       <properties>

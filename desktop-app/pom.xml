@@ -97,31 +97,6 @@
       </properties>
     </profile>
     <profile>
-      <!-- Without this rule, the build would fail on a JavaFX jar that does not exist. -->
-      <id>arm-on-windows</id>
-      <activation><os><family>windows</family><arch>aarch64</arch></os></activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>processor</id>
-                <goals><goal>enforce</goal></goals>
-                <configuration>
-                  <rules>
-                    <alwaysFail>
-                      <message>JavaFX has no libraries for an ARM JDK on Windows. Use an x64 JDK, which also runs on this computer: install one, set JAVA_HOME to it, and build again.</message>
-                    </alwaysFail>
-                  </rules>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- Starts the demo after the build, because sh, cmd and PowerShell have no common way to join two commands. -->
       <id>demo</id>
       <build>
