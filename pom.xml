@@ -388,7 +388,12 @@
             <configuration>
               <exportAntProperties>true</exportAntProperties>
               <target xmlns:if="ant:if">
-                <available file="${maven.multiModuleProjectDirectory}/.git" property="git.present"/>
+                <condition property="git.present">
+                  <and>
+                    <available file="${maven.multiModuleProjectDirectory}/.git"/>
+                    <or><available file="git" filepath="${env.PATH}"/><available file="git.exe" filepath="${env.PATH}"/></or>
+                  </and>
+                </condition>
                 <exec if:set="git.present" executable="git" dir="${maven.multiModuleProjectDirectory}" failifexecutionfails="false" outputproperty="git.commit" errorproperty="git.error" resultproperty="git.exit">
                   <arg line="--git-dir=.git describe --always --dirty --abbrev=8 --exclude=*"/>
                 </exec>
