@@ -1,5 +1,6 @@
 package org.gavel.node.verification.simulation.check;
 
+import org.gavel.protocol.link.Links;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -262,10 +263,11 @@ public final class Invariants {
         }
     }
 
-    /** A node that has started over finds logs on its disk only if it has written a continuation. */
+    /** A node that has written a continuation has a new log of the ring, in which it is the only voter. */
     private void lookForContinuation(SimulatedNode node) {
         Store disk = node.host().diskContents();
-        new PersistentState(disk).ring().filter(ring -> node.inside().ringGroup() == null || ring.logId() != node.inside().ringGroup().logId()).ifPresent(ring -> {
+        new PersistentState(disk).ring().filter(ring -> node.inside().ringGroup() == null || ring.logId() != node.inside().ringGroup().logId())
+            .filter(ring -> beginsWithOneVoter(disk)).ifPresent(ring -> {
             new StoredAuctions(disk).load().forEach(sale -> auctionIds.put(new GroupKey(ring.foundation(), sale.number()), sale.terms().auctionId()));
             between(GroupKey.ring(ring.foundation())).onRingCommand(new DirectoryCommand.Unite(), "");
             for (long group : node.host().storedGroups()) {
@@ -273,6 +275,14 @@ public final class Invariants {
                 histories.onContinued(new GroupKey(ring.foundation(), group), start);
             }
         });
+    }
+
+    /** A node that restarts without starting over may have the log of a join or a ring that it has given up. */
+    private static boolean beginsWithOneVoter(Store disk) {
+        return disk.recover(Links.RING_GROUP)
+            .map(log -> StoredLogs.replay(new Store.KeptLog(Links.RING_GROUP, log), (entry, outcome) -> { }))
+            .filter(start -> start.configuration().acceptors().size() == 1)
+            .isPresent();
     }
 
     private void look(SimulatedNode node, Tail tail, AuctionGroup replica) {

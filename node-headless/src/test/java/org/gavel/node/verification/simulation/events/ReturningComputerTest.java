@@ -16,6 +16,7 @@ import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.WebDirectory;
 import org.junit.jupiter.api.Tag;
@@ -357,5 +358,31 @@ class ReturningComputerTest {
         assertThat(computer.mayReturn()).isTrue();
         computer.markAsRemoved();
         assertThat(computer.mayReturn()).isFalse();
+    }
+
+    /** The node's disk has an empty log of a ring that it is no longer joining, which is not a continuation. */
+    @Test
+    void shouldJoinAfterRestartingInTheMiddleOfAnAbandonedJoin() {
+        Evening evening = Evening.on(2, 1);
+        evening.awaitVotes();
+        SimulatedComputer newcomer = evening.venue.add(evening.random, any -> {});
+        SimulatedNode node = newcomer.node();
+        assertThat(evening.world.runUntil(
+                        () -> node.host().storedGroups().contains(Links.RING_GROUP), Evening.PATIENCE_MS))
+                .isTrue();
+        evening.desks.forEach(SimulatedComputer::cutPower);
+        evening.venue.onContinuation(); // Only a continuation that does not complete causes such a restart.
+        evening.world.traces(event -> {
+            if (event.node().equals(node.uid()) && event.is(TraceKind.SEARCHING) && node.isAlive()) {
+                node.restart("the event has not been continued");
+            }
+        });
+        evening.await(node::hasAskedForRestart);
+        assertThat(node.host().storedGroups()).contains(Links.RING_GROUP);
+
+        evening.desks.forEach(SimulatedComputer::switchOn);
+
+        evening.awaitVotes();
+        evening.assertWorks(newcomer, 10_000);
     }
 }
