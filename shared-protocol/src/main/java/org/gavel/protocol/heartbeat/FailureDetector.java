@@ -547,9 +547,11 @@ public final class FailureDetector {
 
     private void declare(Peer peer, Health health, boolean crashed, String findings) {
         Suspicion suspicion = peer.suspicion;
+        // A durable node may have been restarted, so the exit of its known process does not explain mere silence.
         boolean exited = health == Health.CONFIRMED_DEAD
                 || suspicion.saidGoodbye
-                || host.processState(peer.node.process()) == Host.ProcessState.ENDED;
+                || (crashed || peer.runsHere || !peer.node.process().isLasting())
+                        && host.processState(peer.node.process()) == Host.ProcessState.ENDED;
         Death death = new Death(
                 peer.node,
                 suspicion.cause,

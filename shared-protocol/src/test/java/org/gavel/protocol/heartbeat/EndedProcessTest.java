@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageType;
@@ -63,6 +64,27 @@ class EndedProcessTest {
                         .get(1)
                         .isProofOfEnd())
                 .isTrue();
+    }
+
+    /** The view still names the process from before a restart, which says nothing about the one that is now cut off. */
+    @Test
+    void shouldNotTakeTheExitOfAFormerProcessForTheCauseOfSilence() {
+        DetectorPair pair = new DetectorPair(2);
+        NodeRef plain = pair.member(2).ref();
+        NodeRef durable = new NodeRef(
+                plain.uid(),
+                plain.incarnation(),
+                plain.address(),
+                plain.name(),
+                plain.process().at(7));
+        pair.member(1).party.sawEnd(durable.process());
+        pair.member(1).detector.monitor(List.of(durable), List.of());
+        pair.member(2).party.crash();
+
+        pair.network.runFor(10_000);
+
+        assertThat(pair.member(1).told).containsExactly("suspected 2", "dead 2");
+        assertThat(pair.network.traces).noneMatch(TraceEvent::isProofOfEnd);
     }
 
     @Test
