@@ -23,7 +23,7 @@ class LeftoverNodeTest {
     private static final long SLOW_MS = 300;
 
     private static final String ALONE =
-            "The cluster is read-only, with 1 of 5 nodes running, so what was entered last may be missing.";
+            "The cluster is read-only, with 1 of 5 nodes responding, so what was entered last may be missing.";
 
     @TempDir
     Path folder;

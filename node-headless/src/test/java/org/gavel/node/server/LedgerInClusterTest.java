@@ -181,7 +181,7 @@ class LedgerInClusterTest {
         cluster.restartWithDisk(nodes.get(0));
         cluster.run(20_000);
         Ledger warned = paid.withGaps(List.of(
-                "The cluster is read-only, with 1 of 7 nodes running, so what was entered last may be missing."));
+                "The cluster is read-only, with 1 of 7 nodes responding, so what was entered last may be missing."));
         assertThat(read(cluster.bidder("alone"))).isEqualTo(warned);
         assertThat(read(dora)).isEqualTo(warned);
     }

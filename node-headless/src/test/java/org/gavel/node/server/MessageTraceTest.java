@@ -175,4 +175,16 @@ class MessageTraceTest {
 
         assertThat(told("submit-received", "append-sent", "append-received", "held-sent", "held-received", "prepare-sent", "promise-sent", "delivered-sent")).isEmpty();
     }
+
+    /** A terminal sends its bid right after its join, whose answer must not be the only one that a watcher sees. */
+    @Test
+    void shouldTraceTheAnswerToABidThatFollowsAnUnansweredCommand() {
+        startLamp();
+
+        cluster.bid(cluster.bidder("mika"), LAMP, cluster.minimumCents(LAMP));
+        cluster.run(QUIET_MS);
+
+        assertThat(told("delivered-sent")).hasSize(2).extracting(event -> event.entry().index())
+            .containsExactlyElementsOf(told("submit-received").stream().map(event -> event.entry().index()).toList());
+    }
 }

@@ -163,7 +163,7 @@ final class ActivityModel {
                 && view.node(account.former())
                         .filter(node -> node.health().isLiving())
                         .isPresent();
-        return puzzling ? "; " + view.nameOf(account.former()) + " counted as down then" : "";
+        return puzzling ? "; " + view.nameOf(account.former()) + " was presumed dead at the time" : "";
     }
 
     static ActivityEntry leader(Election election, ClusterView view, Map<Long, String> titles) {

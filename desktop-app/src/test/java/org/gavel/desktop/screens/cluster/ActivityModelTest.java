@@ -135,7 +135,7 @@ class ActivityModelTest {
         assertThat(detail(view, Links.RING_GROUP, Cause.YIELDED, ids.get(4), ids.subList(3, RING)))
                 .isEqualTo("Manager: handover from " + view.nameOf(ids.get(4)) + " to a higher ID");
         assertThat(detail(view, 77, Cause.ENDED, ids.get(5), ids.subList(0, 3)))
-                .isEqualTo("Highest ID of 3 candidates; " + view.nameOf(ids.get(5)) + " counted as down then");
+                .isEqualTo("Highest ID of 3 candidates; " + view.nameOf(ids.get(5)) + " was presumed dead at the time");
         assertThat(detail(view, 77, Cause.ENDED, ids.get(0), ids.subList(1, 4)))
                 .isEqualTo("Highest ID of 3 candidates");
     }

@@ -248,7 +248,7 @@ public final class RingHealth {
         return running == view.size()
                 ? "The cluster is read-only, so what was entered last may be missing."
                 : "The cluster is read-only, with " + running + " of " + view.size()
-                        + " nodes running, so what was entered last may be missing.";
+                        + " nodes responding, so what was entered last may be missing.";
     }
 
     /** Returns true if the ring has no working manager although a quorum is reachable. */

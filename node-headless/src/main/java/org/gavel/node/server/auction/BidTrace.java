@@ -62,9 +62,7 @@ final class BidTrace {
         // The event then has no matching send at the client.
         boolean alone = submit.lowestUnanswered() == submit.sequence();
         Sender sender = new Sender(client, guestName(submit.bytes()).orElseGet(() -> name(client)));
-        if (alone) {
-            inFlight.put(result.index(), sender);
-        }
+        inFlight.put(result.index(), sender);
         emit(
                 "replication",
                 TraceKind.SUBMIT_RECEIVED,
