@@ -169,7 +169,7 @@
                 <configuration>
                   <rules>
                     <alwaysFail>
-                      <message>JavaFX has no libraries for an ARM JDK on Windows. Use an x64 JDK, which also runs on this computer: install one, set JAVA_HOME to it, and build again. Only the node builds with this JDK, by: mvn -Dquick "-Denforcer.skip" -pl node-headless -am package</message>
+                      <message>JavaFX has no libraries for an ARM JDK on Windows. Use an x64 JDK, which also runs on this computer: install one, set JAVA_HOME to it, and build again. To build only the node with this JDK, run: mvn -Dquick "-Denforcer.skip" -pl node-headless -am package</message>
                     </alwaysFail>
                   </rules>
                 </configuration>

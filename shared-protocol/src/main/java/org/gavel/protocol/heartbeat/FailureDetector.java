@@ -547,11 +547,13 @@ public final class FailureDetector {
 
     private void declare(Peer peer, Health health, boolean crashed, String findings) {
         Suspicion suspicion = peer.suspicion;
-        // A durable node may have been restarted, so the exit of its known process does not explain mere silence.
+        // A durable node may have been restarted, so the exit of its known process counts only beside a sign of a
+        // crash.
+        boolean isExitEvidence =
+                !peer.node.process().isLasting() || crashed && suspicion.cause != FailureCause.FORGOTTEN;
         boolean exited = health == Health.CONFIRMED_DEAD
                 || suspicion.saidGoodbye
-                || (crashed || peer.runsHere || !peer.node.process().isLasting())
-                        && host.processState(peer.node.process()) == Host.ProcessState.ENDED;
+                || isExitEvidence && host.processState(peer.node.process()) == Host.ProcessState.ENDED;
         Death death = new Death(
                 peer.node,
                 suspicion.cause,

@@ -82,8 +82,9 @@ class EndedProcessTest {
         pair.member(2).party.crash();
 
         pair.network.runFor(10_000);
-
         assertThat(pair.member(1).told).containsExactly("suspected 2", "dead 2");
+        pair.member(1).detector.declare(durable, Health.FORGOTTEN, FailureCause.FORGOTTEN);
+
         assertThat(pair.network.traces).noneMatch(TraceEvent::isProofOfEnd);
     }
 

@@ -52,8 +52,8 @@ final class BidJourneys {
 
     /** The times at which the events of one entry became known. */
     private static final class Trace {
-        private final Map<Uid, Long> copiedMs = new LinkedHashMap<>();
-        private final Map<Uid, Long> acknowledgedMs = new LinkedHashMap<>();
+        private Map<Uid, Long> copiedMs = new LinkedHashMap<>();
+        private Map<Uid, Long> acknowledgedMs = new LinkedHashMap<>();
         private TraceEvent submitted;
         private long startMs;
         private long answeredMs = -1;
@@ -99,15 +99,26 @@ final class BidJourneys {
     }
 
     /** The auctioneer's commit tells whether the command is a bid. Other commands are not played. */
-    private static void readOutcome(TraceEvent committed, Trace trace) {
+    private void readOutcome(TraceEvent committed, Trace trace) {
         if (trace.submitted == null || !trace.submitted.node().equals(committed.node())) {
             return;
         }
         if (committed.bid() != null) {
             trace.cents = committed.bid().amountCents();
             trace.accepted = committed.bid().accepted();
+            shareMessagesOfPreviousEntry(committed, trace);
         } else {
             trace.submitted = null;
+        }
+    }
+
+    /** A message with several entries is traced under its first. A first bid thus travels as its client's join. */
+    private void shareMessagesOfPreviousEntry(TraceEvent committed, Trace trace) {
+        Trace previous =
+                traces.get(new Entry(committed.group(), committed.entry().index() - 1));
+        if (previous != null && trace.acknowledgedMs.isEmpty()) {
+            trace.copiedMs = previous.copiedMs;
+            trace.acknowledgedMs = previous.acknowledgedMs;
         }
     }
 

@@ -6,7 +6,7 @@ import org.gavel.protocol.monitor.TraceEvent;
 
 /**
  * Clients tell nobody what they do, but an active says what it takes from them and delivers to them: their ends of those messages are told here on its word. It
- * gives numbers only to commands before which the client had the answers to all its earlier ones, so that these ends stand in the client's own order.
+ * numbers a request only if the client had the answers to all its earlier ones, so that these ends stand in the client's own order.
  */
 final class ClientEnds {
     private ClientEnds() { }

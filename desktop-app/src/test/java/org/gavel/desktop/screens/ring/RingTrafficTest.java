@@ -165,4 +165,16 @@ class RingTrafficTest {
         assertThat(Arrows.of(watched.view())).hasSize(6).contains(new Arrows.Arrow(2, 4));
         assertThat(Arrows.outside(watched.view())).containsExactly(3);
     }
+
+    @Test
+    void shouldReplicateABidThatTravelsWithItsClientsJoin() {
+        world.newClient("mika").client().bid(AUCTION, 5_500, null);
+        run(5_000);
+
+        List<Uid> followers =
+                world.followers(AUCTION).stream().map(SimulatedNode::uid).toList();
+        assertThat(followersOf(Leg.COPY)).containsExactlyInAnyOrderElementsOf(followers);
+        assertThat(followersOf(Leg.ACKNOWLEDGEMENT)).containsExactlyInAnyOrderElementsOf(followers);
+        assertThat(hops()).extracting(Hop::leg).contains(Leg.ANSWER);
+    }
 }

@@ -1,6 +1,5 @@
 package org.gavel.node.verification.simulation.check;
 
-import org.gavel.protocol.link.Links;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,6 +29,7 @@ import org.gavel.node.verification.simulation.StoredLogs;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.wire.LogEntry;
 
