@@ -47,6 +47,9 @@ final class PreVote {
     private final Timers<Timer> timers;
     private final Set<PeerId> answered = new HashSet<>();
 
+    /** The voters that have agreed since the rounds were last short, even if their agreement has expired. */
+    private final Set<PeerId> willing = new HashSet<>();
+
     /** The questions that this node has refused because it had a leader. */
     private final Map<NodeRef, Refusal> refused = BoundedCollections.map(RingView.MEMBERS_MAX);
 
@@ -86,6 +89,7 @@ final class PreVote {
             pauseMs = 0;
             agreed = 0;
             answered.clear();
+            willing.clear();
             awaitTurn();
         } else {
             passIfGranted();
@@ -167,6 +171,16 @@ final class PreVote {
             wasCutOff = true;
             group.declineTakeOver("no majority of the voters answers, so no election is started");
         }
+    }
+
+    /**
+     * Gives a new agreement the chance to complete a quorum. Agreements expire with each long round, and on a lossy
+     * network a single round hardly ever collects all of a bare majority.
+     */
+    private void shortenRounds() {
+        willing.retainAll(poll.agreeing());
+        pauseMs = 0;
+        timers.set(Timer.ROUND, election.waits().preVoteMs());
     }
 
     /** Returns the other acceptors and the last leader, which may not be one of them. */
@@ -256,6 +270,11 @@ final class PreVote {
         }
         answered.add(voter.peer());
         poll.onAnswer(voter.peer(), reply.granted());
+        if (!reply.granted()) {
+            willing.remove(voter.peer());
+        } else if (willing.add(voter.peer()) && pauseMs == context.settings().heartbeatMs()) {
+            shortenRounds();
+        }
         if (reply.ledEpoch() == group.epoch() && voter.uid().equals(group.leader())) {
             election.stop();
             context.detector().answered(voter.peer());

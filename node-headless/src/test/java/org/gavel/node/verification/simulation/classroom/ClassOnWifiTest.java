@@ -63,6 +63,23 @@ class ClassOnWifiTest {
         assertThat(third).as("within the noise of random loss").isLessThanOrEqualTo(second * 11 / 10);
     }
 
+    /** Every one of the sixteen must grant the pre-vote, whose rounds have become rare while there was no quorum. */
+    @Test
+    @Tag("ci")
+    void shouldElectSoonAfterABareMajorityHasReturned() {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+            World world = settledClass(Conditions.onWifi(30, 20), seed);
+            world.manager().powerOff();
+            world.livingNodes().subList(0, 13).forEach(SimulatedNode::powerOff);
+            world.livingNodes().subList(0, 2).forEach(node -> node.isolate(30_000));
+            world.run(30_000);
+
+            assertThat(world.runUntil(() -> world.manager() != null, 10_000))
+                    .as("a manager, with seed %d", seed)
+                    .isTrue();
+        }
+    }
+
     /** Half of the class is gone, and the client cannot hear the member that answers in place of the manager. */
     @Test
     void shouldTellASearchingClientThatTheClusterHasNoManager() {
@@ -92,7 +109,11 @@ class ClassOnWifiTest {
     }
 
     private static World settledClass(Conditions conditions) {
-        Classroom room = new Classroom(conditions, FIRST_SEED);
+        return settledClass(conditions, FIRST_SEED);
+    }
+
+    private static World settledClass(Conditions conditions, long seed) {
+        Classroom room = new Classroom(conditions, seed);
         room.startNodes();
         assertThat(room.world().runUntil(room.world()::isSettled, 60_000)).isTrue();
         room.run(10_000);
