@@ -26,7 +26,7 @@ import org.gavel.protocol.identity.Address;
  * takes at most one relay. Watchers take no detours, so they show what their own machine can reach.
  *
  * <p>After 400 ms without an answer, a {@code PathCheck} goes directly and through relays. Each round of checks goes
- * through three machines, first those that were tried longest ago.
+ * through three machines, first those that were tried longest ago, and through the relay that worked last.
  */
 final class Detours {
     /** A peer is checked after this long without an answer, which is more than lost datagrams usually explain. */
@@ -58,6 +58,10 @@ final class Detours {
     private static final class Path {
         /** The relay in use, or null. */
         private Address relay;
+        /**
+         * The relay that answered last, or null. It stays the best guess after it is given up, because checks get lost.
+         */
+        private Address lastRelay;
 
         private long unansweredSinceMs = NEVER;
         private long askedMs = NEVER;
@@ -176,20 +180,21 @@ final class Detours {
         Path path = paths.get(peer);
         if (path != null && (relay == null || path.missed > 0)) {
             path.relay = relay;
+            path.lastRelay = relay;
             path.missed = 0;
             path.nextRoundMs = host.nowMs() + ROUND_MS;
             onAnswer(peer);
         }
     }
 
-    /** Checks the direct path and the relay in use. Other relays are checked only while that one does not answer. */
+    /** Checks the direct path and the last relay. Other relays are checked only while that one does not answer. */
     private void checkIfDue(Address peer, Path path, Address suggested) {
         if (host.nowMs() < path.nextRoundMs) {
             return;
         }
         Set<Address> checked = new LinkedHashSet<>();
         checked.add(null);
-        checked.add(path.relay);
+        checked.add(path.lastRelay);
         checked.add(suggested);
         if (suggested == null && (path.relay == null || path.missed > 0)) {
             List<Address> chosen = candidates(peer, path);
@@ -204,14 +209,15 @@ final class Detours {
         if (path.missed >= MISSED_MAX) {
             path.relay = null;
         }
-        path.nextRoundMs = host.nowMs() + (path.relay == null ? searchPauseMs(path.missed) : ROUND_MS);
+        path.nextRoundMs = host.nowMs() + (path.relay == null ? searchPauseMs(path) : ROUND_MS);
         path.missed++;
         checked.forEach(relay -> sendCheck.accept(peer, relay));
     }
 
     /** A search that finds nothing slows down, because the peer is probably dead and each check burdens a relay. */
-    private static long searchPauseMs(int missed) {
-        return Math.min(SEARCH_MS_MAX, Math.max(1, missed) * SEARCH_MS);
+    private static long searchPauseMs(Path path) {
+        int rounds = path.lastRelay == null ? path.missed : path.missed - MISSED_MAX;
+        return Math.min(SEARCH_MS_MAX, Math.max(1, rounds) * SEARCH_MS);
     }
 
     /**

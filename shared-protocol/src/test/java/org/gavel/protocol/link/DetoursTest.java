@@ -2,6 +2,7 @@ package org.gavel.protocol.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
@@ -48,6 +49,30 @@ class DetoursTest {
         network.mend(spare.host, receiver.host);
         network.mend(receiver.host, spare.host);
         sender.send(receiver, Party.number(2));
+        network.run(3_000);
+
+        assertThat(receiver.numbersFrom(sender)).containsExactly(1L, 2L);
+    }
+
+    /** On a lossy network, the only relay that works may miss a few checks in a row. */
+    @Test
+    void shouldReturnToARelayThatHasMissedItsChecks() {
+        List<NodeRef> members = new ArrayList<>(List.of(sender.ref, receiver.ref, relay.ref));
+        sender.links.relays(List.copyOf(members));
+        spare.host.crash();
+        sender.send(receiver, Party.number(1));
+        network.run(3_000);
+        for (int i = 0; i < 12; i++) {
+            members.add(0, new Party(network.newHost("useless-" + i), 0x100 + i, 100).ref);
+        }
+        sender.links.relays(members);
+        receiver.links.relays(members);
+
+        network.partition(List.of(relay.host), List.of(receiver.host));
+        sender.send(receiver, Party.number(2));
+        network.run(2_500);
+        network.mend(relay.host, receiver.host);
+        network.mend(receiver.host, relay.host);
         network.run(3_000);
 
         assertThat(receiver.numbersFrom(sender)).containsExactly(1L, 2L);
