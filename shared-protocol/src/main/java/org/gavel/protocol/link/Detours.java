@@ -180,7 +180,7 @@ final class Detours {
         Path path = paths.get(peer);
         if (path != null && (relay == null || path.missed > 0)) {
             path.relay = relay;
-            path.lastRelay = relay;
+            path.lastRelay = relay == null ? path.lastRelay : relay;
             path.missed = 0;
             path.nextRoundMs = host.nowMs() + ROUND_MS;
             onAnswer(peer);
@@ -191,6 +191,9 @@ final class Detours {
     private void checkIfDue(Address peer, Path path, Address suggested) {
         if (host.nowMs() < path.nextRoundMs) {
             return;
+        }
+        if (path.relay == null && path.lastRelay != null && !isRelay(path.lastRelay)) {
+            path.lastRelay = null;
         }
         Set<Address> checked = new LinkedHashSet<>();
         checked.add(null);

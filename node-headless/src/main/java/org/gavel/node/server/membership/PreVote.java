@@ -86,10 +86,8 @@ final class PreVote {
             poll = new Poll(this::ask);
             nonce = context.randomId();
             wasCutOff = false;
-            pauseMs = 0;
-            agreed = 0;
             answered.clear();
-            willing.clear();
+            useShortRounds();
             awaitTurn();
         } else {
             passIfGranted();
@@ -155,7 +153,9 @@ final class PreVote {
             return;
         }
         long heartbeatMs = context.settings().heartbeatMs();
-        if (pauseMs == heartbeatMs) {
+        if (hasBackedOff() && group.isQuorumWith(willing)) {
+            useShortRounds(); // A death or an operator has made the quorum smaller.
+        } else if (pauseMs == heartbeatMs) {
             poll.expire();
         }
         poll.beginRound(voters());
@@ -173,14 +173,21 @@ final class PreVote {
         }
     }
 
+    /** Returns true if the rounds are a heartbeat apart, and could be shorter. */
+    private boolean hasBackedOff() {
+        Waits waits = election.waits();
+        return pauseMs == context.settings().heartbeatMs() && waits.preVoteMs() - waits.graceMs() < pauseMs;
+    }
+
     /**
-     * Gives a new agreement the chance to complete a quorum. Agreements expire with each long round, and on a lossy
-     * network a single round hardly ever collects all of a bare majority.
+     * Asks everybody afresh, in short rounds. On a lossy network, a single long one hardly ever collects all of a bare
+     * majority.
      */
-    private void shortenRounds() {
-        willing.retainAll(poll.agreeing());
+    private void useShortRounds() {
+        poll.expire();
+        willing.clear();
+        agreed = 0;
         pauseMs = 0;
-        timers.set(Timer.ROUND, election.waits().preVoteMs());
     }
 
     /** Returns the other acceptors and the last leader, which may not be one of them. */
@@ -272,8 +279,9 @@ final class PreVote {
         poll.onAnswer(voter.peer(), reply.granted());
         if (!reply.granted()) {
             willing.remove(voter.peer());
-        } else if (willing.add(voter.peer()) && pauseMs == context.settings().heartbeatMs()) {
-            shortenRounds();
+        } else if (willing.add(voter.peer()) && hasBackedOff() && !group.isQuorumWith(poll.agreeing())) {
+            useShortRounds();
+            timers.set(Timer.ROUND, election.waits().preVoteMs());
         }
         if (reply.ledEpoch() == group.epoch() && voter.uid().equals(group.leader())) {
             election.stop();

@@ -80,6 +80,25 @@ class ClassOnWifiTest {
         }
     }
 
+    /** No voter is new then, but the same ones have become enough. */
+    @Test
+    @Tag("ci")
+    void shouldElectSoonAfterAnOperatorHasMadeTheQuorumSmaller() {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+            World world = settledClass(Conditions.onWifi(30, 20), seed);
+            SimulatedNode former = world.manager();
+            former.powerOff();
+            world.livingNodes().subList(0, 14).forEach(SimulatedNode::powerOff);
+            world.run(30_000);
+
+            world.newClient("olga").client().forget(former.name());
+
+            assertThat(world.runUntil(() -> world.manager() != null, 15_000))
+                    .as("a manager, with seed %d", seed)
+                    .isTrue();
+        }
+    }
+
     /** Half of the class is gone, and the client cannot hear the member that answers in place of the manager. */
     @Test
     void shouldTellASearchingClientThatTheClusterHasNoManager() {
