@@ -65,6 +65,7 @@ final class Detours {
 
         private long unansweredSinceMs = NEVER;
         private long askedMs = NEVER;
+        private long lastRoundMs = NEVER;
         private long nextRoundMs = NEVER;
         /** The rounds since the last answer to a check. */
         private int missed;
@@ -163,10 +164,11 @@ final class Detours {
         }
     }
 
-    /** The peer uses a detour, so this endpoint may need one for its answers. */
+    /** The peer uses a detour, so it is alive, and this endpoint may need one for its answers at once. */
     void onRelayedMessage(Address peer, Address relay) {
         Path path = paths.computeIfAbsent(peer, address -> new Path());
         if (path.relay == null) {
+            path.nextRoundMs = Math.min(path.nextRoundMs, path.lastRoundMs + ROUND_MS);
             checkIfDue(peer, path, relay);
         }
     }
@@ -212,6 +214,7 @@ final class Detours {
         if (path.missed >= MISSED_MAX) {
             path.relay = null;
         }
+        path.lastRoundMs = host.nowMs();
         path.nextRoundMs = host.nowMs() + (path.relay == null ? searchPauseMs(path) : ROUND_MS);
         path.missed++;
         checked.forEach(relay -> sendCheck.accept(peer, relay));

@@ -78,6 +78,22 @@ class DetoursTest {
         assertThat(receiver.numbersFrom(sender)).containsExactly(1L, 2L);
     }
 
+    /** A search slows down because its peer is probably dead, which a relayed message disproves. */
+    @Test
+    void shouldAnswerThroughARelayAtOnceAfterALongSearch() {
+        network.partition(List.of(relay.host, spare.host), List.of(sender.host));
+        receiver.send(sender, Party.number(1));
+        network.run(17_000);
+        network.mend(relay.host, sender.host);
+        network.mend(sender.host, relay.host);
+
+        sender.send(receiver, Party.number(1));
+        network.run(2_000);
+
+        assertThat(receiver.numbersFrom(sender)).containsExactly(1L);
+        assertThat(sender.numbersFrom(receiver)).containsExactly(1L);
+    }
+
     @Test
     void shouldReturnToTheDirectPath() {
         sender.send(receiver, Party.number(1));
