@@ -95,6 +95,21 @@ class DetoursTest {
     }
 
     @Test
+    void shouldTryEveryRelayBeforeItsSearchSlowsDown() {
+        List<NodeRef> members = new ArrayList<>();
+        for (int i = 0; i < 12; i++) {
+            members.add(new Party(network.newHost("useless-" + i), 0x100 + i, 100).ref);
+        }
+        members.add(relay.ref);
+        sender.links.relays(members);
+
+        sender.send(receiver, Party.number(1));
+        network.run(7_000);
+
+        assertThat(receiver.numbersFrom(sender)).containsExactly(1L);
+    }
+
+    @Test
     void shouldReturnToTheDirectPath() {
         sender.send(receiver, Party.number(1));
         network.run(3_000);
