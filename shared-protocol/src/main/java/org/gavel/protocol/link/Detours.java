@@ -48,9 +48,6 @@ final class Detours {
 
     private static final int MACHINES_PER_ROUND = 3;
 
-    /** A client knows no more relays than this. */
-    private static final int SWEPT_MACHINES_MAX = 16;
-
     /** These rounds of a search check all nodes of their machines, because a firewall may admit only one of them. */
     private static final Set<Integer> WIDE_ROUNDS = Set.of(2, 4);
 
@@ -224,15 +221,12 @@ final class Detours {
     }
 
     /**
-     * A search that finds nothing slows down, because the peer is probably dead and each check burdens a relay. It
-     * first tries every relay, except in a large ring, where many members search at once.
+     * A search that finds nothing slows down, because the peer is probably dead and each check burdens a relay. A
+     * client first tries all of its few relays. A member does not, because many members may be searching at once.
      */
     private long searchPauseMs(Path path) {
         int rounds = path.lastRelay == null ? path.missed : path.missed - MISSED_MAX;
-        long machines = relays.get().stream().map(Address::ipv4).distinct().count();
-        long roundsPerSweep = machines > SWEPT_MACHINES_MAX
-                ? 1
-                : Math.max(1, (machines + MACHINES_PER_ROUND - 1) / MACHINES_PER_ROUND);
+        int roundsPerSweep = isRelay(host.address()) ? 1 : 1 + relays.get().size() / MACHINES_PER_ROUND;
         return Math.min(SEARCH_MS_MAX, Math.max(1, rounds / roundsPerSweep) * SEARCH_MS);
     }
 

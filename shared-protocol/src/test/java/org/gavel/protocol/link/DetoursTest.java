@@ -95,7 +95,7 @@ class DetoursTest {
     }
 
     @Test
-    void shouldTryEveryRelayBeforeItsSearchSlowsDown() {
+    void shouldLetAClientTryEveryRelayBeforeItsSearchSlowsDown() {
         List<NodeRef> members = new ArrayList<>();
         for (int i = 0; i < 12; i++) {
             members.add(new Party(network.newHost("useless-" + i), 0x100 + i, 100).ref);
