@@ -33,7 +33,6 @@ final class AuctionModel {
     private final Map<String, Long> notes = new HashMap<>();
     private final RelayedKeys relayedKeys = new RelayedKeys();
     private final ReferenceHistory history = new ReferenceHistory();
-    private String auctionId = "";
     private Uid seller = Uid.NOBODY;
     private ReferencePrices prices;
     private long extendMs;
@@ -42,7 +41,6 @@ final class AuctionModel {
     private boolean sold;
     private Lead lead = Lead.NONE;
     private long endsAtMs;
-    private long endIndex;
     private long timeMs;
     /** Null in an auction of one item. */
     private ReferenceSale sale;
@@ -179,7 +177,6 @@ final class AuctionModel {
             return;
         }
         opened = true;
-        auctionId = body.get("auctionId").getAsString();
         JsonObject item = body.getAsJsonObject("item");
         long incrementCents = item.get("incrementCents").getAsLong();
         prices = new ReferencePrices(cents(item, "reserveCents"), cents(item, "buyNowCents"), price -> incrementCents);
@@ -208,7 +205,6 @@ final class AuctionModel {
         }
         if (sale.isOver() && !over) {
             over = true;
-            endIndex = entry.index();
         }
     }
 
@@ -264,7 +260,6 @@ final class AuctionModel {
         expect(valid, entry, outcome, InvariantNames.ONE_CLOSE);
         if (valid) {
             over = true;
-            endIndex = entry.index();
             sold = prices.isReserveMet(lead);
             if (!entry.client().isNobody()) {
                 history.add("", HistoryLine.Kind.ENDED, Uid.NOBODY, 0);
