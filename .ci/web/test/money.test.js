@@ -22,6 +22,16 @@ test("text that may mean another amount is refused", () => {
   for (const text of examples.refused) assert.ok(parseMoney(text).error, text);
 });
 
+test("any name of the sale's currency is read, and another currency is refused", () => {
+  for (const [currency, text] of examples.sameCurrency)
+    assert.deepEqual(parseMoney(text, currency), { cents: 500 }, text);
+  for (const [currency, text] of examples.otherCurrency)
+    assert.equal(
+      shown(parseMoney(text, currency).error ?? ""),
+      `Type the amount in the sale’s currency (${currency}).`,
+    );
+});
+
 test("amounts that the terminal shows are read to the cent", () => {
   for (const [currency, cents, text] of examples.displayed)
     assert.deepEqual(parseMoney(text, currency), { cents }, text);

@@ -79,7 +79,7 @@ public final class ClerkInput {
                 typed,
                 sale,
                 current != null && current.isOpen() ? current.minimumCents() : -1,
-                Money::parse,
+                amount -> Money.parse(amount, sale.currency()),
                 Money::format);
     }
 
@@ -229,9 +229,13 @@ public final class ClerkInput {
                 || buyNow.matches() && (buyNow.group(1).isEmpty() || isAmount(buyNow.group(1)));
     }
 
-    /** A text that starts like a number counts too, so that a mistyped amount is refused and names nobody. */
+    /**
+     * A text that starts like a number or is in another currency counts too, so that a mistyped amount is refused and
+     * names nobody.
+     */
     private boolean isAmount(String text) {
-        if (text.matches("(" + Pattern.quote(sale.currency()) + ")?[\\p{Sc}\\h.,+-]*\\p{Nd}.*")) {
+        if (text.matches("(" + Pattern.quote(sale.currency()) + ")?[\\p{Sc}\\h.,+-]*\\p{Nd}.*")
+                || !Money.currencyIn(List.of(text)).isEmpty()) {
             return true;
         }
         try {

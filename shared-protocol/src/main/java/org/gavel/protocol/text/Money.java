@@ -26,7 +26,10 @@ public final class Money {
         return AmountGrammar.parse(text, ".", () -> format(AMOUNT_CENTS_MAX));
     }
 
-    /** Reads an amount that may begin or end with this currency, which can be any word, such as "Tokens". */
+    /**
+     * Reads an amount that may begin or end with this currency, which can be any word, such as "Tokens". An amount in
+     * another currency is refused.
+     */
     public static long parse(String text, String currency) {
         return AmountGrammar.parse(withoutCurrency(text, currency), ".", () -> display(AMOUNT_CENTS_MAX, currency));
     }
@@ -54,7 +57,22 @@ public final class Money {
         return named.isEmpty() ? "" : named.get(0);
     }
 
+    /**
+     * Checks that a typed amount names no other currency than the expected one, which may be empty.
+     *
+     * @throws IllegalArgumentException with a message that names the mistake and what to type
+     */
+    public static void requireCurrency(String text, String currency) {
+        String named = currencyIn(List.of(text));
+        if (!named.isEmpty() && !currency.isBlank() && !Currencies.mayBeSame(named, currency.strip())) {
+            throw new IllegalArgumentException(
+                    UnicodeCharacters.quoted(text) + " is not in " + PlainText.line(currency.strip())
+                            + "; Gavel converts nothing, so type the amount in that currency");
+        }
+    }
+
     static String withoutCurrency(String text, String currency) {
+        requireCurrency(text, currency);
         String typed = text.replace('\u00a0', ' ').strip();
         String own = currency.strip();
         if (typed.length() > own.length() && typed.startsWith(own)) {

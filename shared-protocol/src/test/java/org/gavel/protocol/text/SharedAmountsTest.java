@@ -11,6 +11,7 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
 /** Runs the examples in amounts.json, which the bidding page's tests run as well. */
@@ -47,6 +48,28 @@ class SharedAmountsTest {
         for (JsonElement typed : examples("refused")) {
             assertThatThrownBy(() -> Money.parse(typed.getAsString()), "%s", typed)
                     .isInstanceOf(IllegalArgumentException.class);
+        }
+    }
+
+    @Test
+    void shouldReadAnyNameOfTheExpectedCurrency() throws IOException {
+        for (JsonElement example : examples("sameCurrency")) {
+            JsonArray row = example.getAsJsonArray();
+            assertThat(Money.parse(row.get(1).getAsString(), row.get(0).getAsString()))
+                    .as("%s", row)
+                    .isEqualTo(5_00);
+        }
+    }
+
+    @Test
+    void shouldRefuseAnotherCurrency() throws IOException {
+        for (JsonElement example : examples("otherCurrency")) {
+            String currency = example.getAsJsonArray().get(0).getAsString();
+            String typed = example.getAsJsonArray().get(1).getAsString();
+            for (AmountNotation notation : List.of(AmountNotation.TERMINAL, AmountNotation.of(Locale.GERMANY))) {
+                assertThatThrownBy(() -> notation.parse(typed, currency), "%s", example)
+                        .hasMessageContaining("is not in " + currency);
+            }
         }
     }
 

@@ -201,7 +201,7 @@ final class ItemEditorModel {
     }
 
     private long cents(Field field) {
-        return money.parse(text(field));
+        return shown().parse(text(field));
     }
 
     private Long optionalCents(Field field) {

@@ -24,6 +24,26 @@ class ItemEditorModelTest {
     }
 
     @Test
+    void shouldRefuseAPriceInAnotherCurrencyThanTheStartPrice() {
+        model.type(Field.TITLE, "Mug");
+        model.type(Field.START_PRICE, "€5");
+        model.type(Field.RESERVE, "$8");
+
+        assertThat(model.validate()).contains(Field.RESERVE);
+        assertThat(model.error(Field.RESERVE)).contains("is not in €");
+    }
+
+    @Test
+    void shouldLetAnEditChangeTheCurrency() {
+        ItemEditorModel edited = ItemEditorModel.of(new ItemInfo("mug", "Mug", null, 500, 100, null, null, "€"));
+        edited.type(Field.START_PRICE, "$5");
+        edited.type(Field.INCREMENT, "$1");
+
+        assertThat(edited.validate()).isEmpty();
+        assertThat(edited.hint(Field.START_PRICE)).isEqualTo("Bids start at $5");
+    }
+
+    @Test
     void shouldReadAmountsAsPeopleTypeThem() {
         model.type(Field.TITLE, " Oak table ");
         model.type(Field.START_PRICE, "12,50");

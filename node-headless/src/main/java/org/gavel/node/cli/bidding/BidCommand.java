@@ -19,11 +19,14 @@ import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Purchases;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Quote;
+import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.text.Money;
+import org.gavel.protocol.text.Names;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -101,6 +104,7 @@ public final class BidCommand extends BidderCommand {
             throw CliException.usage("--count takes 1 to " + Purchases.PER_ORDER_MAX
                     + ", and needs --buy-now and a lot with a fixed price");
         }
+        requireCurrency(() -> await(currency(house, id, lot)));
         // Without an offer, a price of 0 is sent, so that the auction gives the reason.
         long cents = amountCents != null
                 ? amountCents
@@ -172,6 +176,18 @@ public final class BidCommand extends BidderCommand {
                     : Optional.of(BidConfirmation.beforePurchase(count, cents, Money::format))
                             .filter(any -> buyNow);
         });
+    }
+
+    /** Returns an empty string if the currency cannot be read in time. The bid then reports any failure itself. */
+    private static CompletableFuture<String> currency(AuctionHouse house, String id, String lot) {
+        CompletableFuture<String> currency = lot.isEmpty()
+                ? house.list().thenApply(list -> list.auctions().stream()
+                        .filter(one -> Names.isSame(one.auctionId(), id) && one.currency() != null)
+                        .map(AuctionInfo::currency)
+                        .findFirst()
+                        .orElse(""))
+                : house.sale(id).thenApply(SaleInfo::currency);
+        return currency.exceptionally(failure -> "").completeOnTimeout("", QUOTE_MS_MAX, TimeUnit.MILLISECONDS);
     }
 
     private static CompletableFuture<Quote> quote(AuctionHouse house, String id, String lot) {

@@ -10,8 +10,12 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.InterruptNotice;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.text.Durations;
+import org.gavel.protocol.client.ItemInfo;
+import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.text.Names;
+import org.gavel.protocol.web.EventField;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -40,6 +44,7 @@ public final class StartCommand extends BidderCommand {
 
     @Override
     public int run(AuctionHouse house) {
+        requireCurrency(() -> currency(house));
         CompletableFuture<StartResult> answer = house.start(new StartRequest(item, durationMs, options.as(), startPriceCents, reserveCents, houseSells));
         CompletableFuture<Void> told = CompletableFuture.runAsync(this::sayThatItWaits, CompletableFuture.delayedExecutor(PATIENCE_MS, TimeUnit.MILLISECONDS));
         StartResult started;
@@ -56,6 +61,16 @@ public final class StartCommand extends BidderCommand {
             MachineWarning.print(house, context.lines());
         }
         return ExitCode.DONE;
+    }
+
+    /** An auction has the event's currency, or else its item's. */
+    private String currency(AuctionHouse house) {
+        String ofEvent = await(house.currentWebDirectory()).event().get(EventField.CURRENCY);
+        return !ofEvent.isEmpty() ? ofEvent : await(house.list(ItemQuery.of(item, ItemQuery.LIMIT_MAX))).items().stream()
+                .filter(one -> Names.isSame(one.id(), item) && one.currency() != null)
+                .map(ItemInfo::currency)
+                .findFirst()
+                .orElse("");
     }
 
     private void sayThatItWaits() {

@@ -5,6 +5,8 @@ import com.google.gson.GsonBuilder;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.gavel.node.cli.options.AmountConverter;
 import org.gavel.node.cli.options.ClientOptions;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
@@ -76,6 +78,11 @@ public abstract class ClientCommand implements Callable<Integer> {
 
     /** @return the exit code */
     public abstract int run(AuctionHouse house);
+
+    /** Refuses the command if one of its amounts was typed in another currency than this one. */
+    protected void requireCurrency(Supplier<String> currency) {
+        AmountConverter.requireCurrency(spec, currency);
+    }
 
     protected boolean json() {
         return options.json || context.shell() != null && context.shell().json();

@@ -96,6 +96,7 @@ final class EventSettingsCommand extends BidderCommand {
         } catch (IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
         }
+        requireCurrency(wanted::currency);
         await(wanted.save(house, before));
         show(wanted);
         return ExitCode.DONE;

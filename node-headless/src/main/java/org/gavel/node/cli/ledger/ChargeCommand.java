@@ -36,6 +36,7 @@ public final class ChargeCommand extends EntryCommand {
     public int run(AuctionHouse house) {
         Ledger ledger = await(house.ledger());
         Change charge = ledger.changes().charge(ledger.person(who), String.join(" ", words), amountCents, currency);
+        requireCurrency(((Change.Charge) charge).amount()::currency);
         warnOfChanges(ledger, recordAndShow(house, charge));
         return ExitCode.DONE;
     }

@@ -173,7 +173,9 @@ public final class CheckoutCommand extends EntryCommand {
         }
         Bill bill = currency == null ? null : billInCurrency(ledger, guest);
         if (amountCents != null) {
-            return ledger.changes().pay(guest, method, amountCents, currency);
+            Change part = ledger.changes().pay(guest, method, amountCents, currency);
+            requireCurrency(((Change.Payment) part).amounts().get(0)::currency);
+            return part;
         }
         return bill == null
                 ? ledger.changes().pay(guest, method)

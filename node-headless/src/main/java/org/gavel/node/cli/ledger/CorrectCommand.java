@@ -98,6 +98,7 @@ public final class CorrectCommand extends EntryCommand {
             return ExitCode.DONE;
         }
         ResultRow row = row(ledger);
+        requireCurrency(row::currency);
         warnOfChanges(
                 ledger, again ? offerAgain(house, ledger, row) : recordAndShow(house, change(house, ledger, row)));
         return ExitCode.DONE;

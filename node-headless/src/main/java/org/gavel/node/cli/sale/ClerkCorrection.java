@@ -15,9 +15,9 @@ import org.gavel.protocol.text.Money;
  * {@code SALE/LOT} and options.
  *
  * @param paddle the right paddle, or null to keep the buyer
- * @param priceCents the right price, or null to keep the price
+ * @param price the right price as it was typed, or null to keep the price
  */
-record ClerkCorrection(String saleId, String lot, boolean voids, Integer paddle, Long priceCents, String reason) {
+record ClerkCorrection(String saleId, String lot, boolean voids, Integer paddle, String price, String reason) {
     /** Lists one command per line. {@code %n} ends a line. */
     static final String HELP = "  correct 12 paddle 47 changes who bought lot 12; 'price 130' changes its price%n"
             + "  void 12              cancels the sale of lot 12";
@@ -38,7 +38,7 @@ record ClerkCorrection(String saleId, String lot, boolean voids, Integer paddle,
         }
         boolean voids = words.get(0).equalsIgnoreCase("void");
         Integer paddle = null;
-        Long priceCents = null;
+        String price = null;
         for (int i = 2; i < words.size(); i++) {
             String option = words.get(i).toLowerCase(Locale.ROOT).replaceFirst("^--", "");
             String value = i + 1 < words.size() ? words.get(i + 1) : "";
@@ -48,13 +48,13 @@ record ClerkCorrection(String saleId, String lot, boolean voids, Integer paddle,
                     && paddle == null
                     && Digits.number(value).isPresent()) {
                 paddle = Digits.number(words.get(++i)).orElseThrow();
-            } else if (option.equals("price") && priceCents == null && !value.isEmpty()) {
-                priceCents = Money.parse(words.get(++i));
+            } else if (option.equals("price") && price == null && !value.isEmpty()) {
+                price = words.get(++i);
             } else {
                 throw new IllegalArgumentException(USAGE);
             }
         }
-        if (voids == (paddle != null || priceCents != null)) {
+        if (voids == (paddle != null || price != null)) {
             throw new IllegalArgumentException(USAGE);
         }
         String address = words.get(1);
@@ -62,7 +62,7 @@ record ClerkCorrection(String saleId, String lot, boolean voids, Integer paddle,
         int slash = current.typedLot(address.split("/", 2)[0]) == null ? address.indexOf('/') : -1;
         String saleId = slash < 0 ? current.saleId() : address.substring(0, slash);
         String reason = parts.length > 1 ? parts[1] : "";
-        return new ClerkCorrection(saleId, address.substring(slash + 1), voids, paddle, priceCents, reason);
+        return new ClerkCorrection(saleId, address.substring(slash + 1), voids, paddle, price, reason);
     }
 
     List<String> doubtsIn(Ledger ledger) {
@@ -70,6 +70,9 @@ record ClerkCorrection(String saleId, String lot, boolean voids, Integer paddle,
     }
 
     Change changeIn(Ledger ledger) {
+        Long priceCents = price == null
+                ? null
+                : Money.parse(price, ledger.row(saleId, lot).currency());
         return voids
                 ? ledger.changes().voidSale(saleId, lot)
                 : ledger.changes().correct(saleId, lot, paddle, null, priceCents);

@@ -360,7 +360,7 @@ public final class SellCommand extends BidderCommand {
                         "--steps must be pairs of price and increment, such as 0:1,20:2,100:5, not '" + row + "'");
             }
             try {
-                table.add(new Steps.Step(Money.parse(parts[0]), Money.parse(parts[1])));
+                table.add(new Steps.Step(Money.parse(parts[0], currency), Money.parse(parts[1], currency)));
             } catch (IllegalArgumentException e) {
                 throw new CliException(ExitCode.USAGE, "--steps: " + e.getMessage(), e);
             }

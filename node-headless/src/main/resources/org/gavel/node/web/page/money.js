@@ -9,6 +9,14 @@ const SPACE = "\u00a0";
 const NUMBER = /^(\d+|[1-9]\d{0,2}([., '_\u066c])\d{3}(?:\2\d{3})*|\d{1,2}(?:,\d\d)+,\d{3})?(?:([.,\u066b])(\d\d?))?$/;
 // The list is fixed, because other letters may change the amount, as in "5k" or "50 ct".
 const CURRENCY = /^(|(?!¢)\p{Sc}|euros?|dollars?|pounds?|francs?|eur|usd|gbp|chf|s?fr\.?|kr\.?|tl|円|元|원)$/u;
+// Each pattern matches the names of one currency. A name that none of them matches may mean any currency.
+const NAMES = [
+  /^(€|eur|euros?)$/,
+  /^(£|gbp|pounds?)$/,
+  /^(\$|usd|dollars?)$/,
+  /^(chf|s?fr\.?|francs?)$/,
+  /^(¥|jpy|円)$/,
+];
 
 /**
  * Writes an amount in the event's format. A word such as "Tokens" always follows the number. A guest from elsewhere
@@ -71,12 +79,20 @@ export function parseMoney(text, currency = "") {
   if (!around || !hasOnlyCurrency || !parts || (parts[3] && parts[1]?.includes(parts[3]))) {
     return { cents: 0, error: t("amount.invalid", { amount: formatMoney(12550, {}) }) };
   }
+  if ([before.trim(), behind.trim()].some((word) => areDifferent(word, own))) {
+    return { cents: 0, error: t("amount.otherCurrency", { currency: verbatim(currency) }) };
+  }
   const cents = Number((parts[1] ?? "").replace(/\D/g, "") + (parts[4] ?? "").padEnd(2, "0"));
   if (isAmbiguous(number)) {
     const [large, small] = [number.replace(/\D/, ""), number.slice(0, -1).replace(/\D/, locale.numberStyle.decimal)];
     return { cents: 0, error: t("amount.ambiguous", { large: verbatim(large), small: verbatim(small) }) };
   }
   return cents > CENTS_MAX ? { cents: 0, error: t("amount.tooLarge") } : { cents };
+}
+
+/** @param {string[]} currencies */
+function areDifferent(...currencies) {
+  return NAMES.filter((names) => currencies.some((currency) => names.test(currency))).length > 1;
 }
 
 /**
