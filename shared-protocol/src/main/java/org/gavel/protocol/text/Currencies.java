@@ -74,6 +74,14 @@ final class Currencies {
         return first.isEmpty() || second.isEmpty() || !Collections.disjoint(first, second);
     }
 
+    /** Returns true only beyond doubt. A word such as 'francs' or 'Rs' has more meanings than the JDK knows. */
+    static boolean areDifferent(String one, String other) {
+        return Stream.of(one, other)
+                        .noneMatch(name ->
+                                name.isEmpty() || WORDS.contains(key(name).toLowerCase(Locale.ROOT)))
+                && !mayBeSame(one, other);
+    }
+
     /** Returns the ISO codes for which some country writes this currency. */
     private static Set<String> codesOf(String currency) {
         // The key of a sign is only its most common meaning.

@@ -64,10 +64,10 @@ public final class Money {
      */
     public static void requireCurrency(String text, String currency) {
         String named = currencyIn(List.of(text));
-        if (!named.isEmpty() && !currency.isBlank() && !Currencies.mayBeSame(named, currency.strip())) {
-            throw new IllegalArgumentException(
-                    UnicodeCharacters.quoted(text) + " is not in " + PlainText.line(currency.strip())
-                            + "; Gavel converts nothing, so type the amount in that currency");
+        if (Currencies.areDifferent(named, currency.strip())) {
+            String expected = PlainText.line(currency.strip());
+            throw new IllegalArgumentException(UnicodeCharacters.quoted(text) + " is not in " + expected
+                    + "; Gavel does not convert currencies, so type the amount in " + expected);
         }
     }
 

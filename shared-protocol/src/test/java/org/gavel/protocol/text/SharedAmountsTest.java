@@ -59,6 +59,7 @@ class SharedAmountsTest {
                     .as("%s", row)
                     .isEqualTo(5_00);
         }
+        assertThat(Money.parse("Rs 5", "₹")).isEqualTo(5_00);
     }
 
     @Test

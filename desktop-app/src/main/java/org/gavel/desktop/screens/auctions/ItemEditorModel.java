@@ -111,7 +111,7 @@ final class ItemEditorModel {
             return e.getMessage();
         }
         if (field == Field.INCREMENT && cents == 0) {
-            return "The increment must be at least " + money.format(1) + ".";
+            return "The increment must be at least " + shown().format(1) + ".";
         }
         if (field == Field.BUY_NOW) {
             return cents == 0

@@ -63,14 +63,20 @@ public final class StartCommand extends BidderCommand {
         return ExitCode.DONE;
     }
 
-    /** An auction has the event's currency, or else its item's. */
+    /** An auction has the event's currency, or else its item's. If neither can be read, the start reports the failure. */
     private String currency(AuctionHouse house) {
-        String ofEvent = await(house.currentWebDirectory()).event().get(EventField.CURRENCY);
-        return !ofEvent.isEmpty() ? ofEvent : await(house.list(ItemQuery.of(item, ItemQuery.LIMIT_MAX))).items().stream()
+        return await(house.currentWebDirectory()
+                .thenApply(directory -> directory.event().get(EventField.CURRENCY))
+                .thenCompose(ofEvent -> ofEvent.isEmpty() ? currencyOfItem(house) : CompletableFuture.completedFuture(ofEvent))
+                .exceptionally(failure -> ""));
+    }
+
+    private CompletableFuture<String> currencyOfItem(AuctionHouse house) {
+        return house.list(ItemQuery.of(item, ItemQuery.LIMIT_MAX)).thenApply(list -> list.items().stream()
                 .filter(one -> Names.isSame(one.id(), item) && one.currency() != null)
                 .map(ItemInfo::currency)
                 .findFirst()
-                .orElse("");
+                .orElse(""));
     }
 
     private void sayThatItWaits() {
