@@ -15,6 +15,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Records as JSON objects, stricter than Gson's own way: a component that is missing, null, doubled or of another type is an error
@@ -147,6 +148,9 @@ final class RecordJson implements TypeAdapterFactory {
 
         Object read(JsonReader in) throws IOException {
             Object value = adapter.read(in);
+            if (value instanceof List<?> list && list.stream().anyMatch(Objects::isNull)) {
+                throw new JsonParseException(name + " holds a null");
+            }
             return value instanceof List<?> list ? List.copyOf(list) : value;
         }
     }

@@ -3,6 +3,7 @@ package org.gavel.protocol.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.gson.JsonParseException;
 import java.nio.ByteBuffer;
 import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
@@ -94,6 +95,12 @@ class MessageCodecTest {
         "{'epoch':1,'configIndex':2,'logId':3}", "{epoch:1,configIndex:2,logId:3}", "{\"epoch\":1;\"configIndex\":2;\"logId\":3}"})
     void shouldRefuseWhatIsNoSuchMessageWithASentence(String json) {
         assertThatThrownBy(() -> read(MessageType.PREPARE, json)).isInstanceOf(MalformedException.class).hasMessageStartingWith("PREPARE");
+    }
+
+    @Test
+    void shouldRefuseANullInAList() {
+        assertThatThrownBy(() -> ScalarJson.gson().fromJson("{\"latestIndexes\":[1,null]}", LogTail.class))
+                .isInstanceOf(JsonParseException.class).hasMessageContaining("latestIndexes");
     }
 
     @Test
