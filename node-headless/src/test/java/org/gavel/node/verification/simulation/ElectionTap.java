@@ -74,14 +74,15 @@ final class ElectionTap {
 
     /**
      * Counts each hop once, however often it was retransmitted, from the beginning of the election until the winner's
-     * token had made its lap. The announcement that follows takes the same lap.
+     * token had made its lap. The announcement that follows takes the same lap. A lower bound may also count a token
+     * that a skipped member has passed on later.
      */
     long messages(ElectionAccount account) {
         List<TimedHop> own = hops.stream()
                 .filter(timed -> timed.hop().group() == account.log()
                         && timed.hop().epoch() > account.formerEpoch()
                         && timed.hop().epoch() <= account.epoch()
-                        && timed.atMs() <= account.atMs())
+                        && (timed.atMs() <= account.atMs() || !account.isWhole()))
                 .toList();
         long epoch = own.stream()
                 .filter(timed -> account.leader().equals(timed.hop().candidate()))
