@@ -65,6 +65,7 @@ final class ElectionDeadline {
     }
 
     void end() {
+        progress++;
         failures = 0;
         mayFail = false;
         timers.cancelAll();
@@ -89,10 +90,11 @@ final class ElectionDeadline {
         }
         long expired = progress;
         timers.set(Timer.NO_RESULT, ring.waits().settings().noResultMs());
-        listener.beforeRetry(() -> {
+        // On a busy machine, the overdue token may be waiting right behind the replies to the pre-vote.
+        listener.beforeRetry(() -> host.atEndOfPass(() -> {
             if (progress == expired) {
                 onExpired.run();
             }
-        });
+        }));
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.gavel.protocol.heartbeat.Health;
@@ -36,6 +37,8 @@ final class ElectionCluster {
         final List<Uid> skipped = new ArrayList<>();
         private final Set<PeerId> dead = new HashSet<>();
         long promised;
+        /** Stands for the pre-vote that a retry waits for. */
+        Consumer<Runnable> preVote = Runnable::run;
 
         Member(VirtualNetwork.Party party) {
             this.party = party;
@@ -66,6 +69,10 @@ final class ElectionCluster {
 
         Uid uid() {
             return party.ref().uid();
+        }
+
+        @Override public void beforeRetry(Runnable retry) {
+            preVote.accept(retry);
         }
 
         @Override public void onNominated(long epoch) {

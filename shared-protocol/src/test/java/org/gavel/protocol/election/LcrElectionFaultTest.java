@@ -61,6 +61,52 @@ class LcrElectionFaultTest {
     }
 
     @Test
+    void shouldNotRetryWhenTheTokenArrivesRightBehindTheLastPreVote() {
+        ElectionCluster cluster = ElectionCluster.of(1, 2);
+        ElectionCluster.Member candidate = cluster.member(2);
+        Runnable retry = retryAfterASlowLap(cluster);
+
+        candidate.party.pass(() -> {
+            retry.run();
+            candidate.election.onMessage(cluster.member(1).party.ref().peer(), new Message.Token(VIEW, 1, candidate.uid(), candidate.uid(), 2, 7));
+        });
+
+        assertThat(candidate.nominated).containsExactly(1L);
+        assertThat(candidate.noResult).isEmpty();
+    }
+
+    @Test
+    void shouldNotRetryWhenALeaderIsHeardRightBehindTheLastPreVote() {
+        ElectionCluster cluster = ElectionCluster.of(1, 2);
+        ElectionCluster.Member candidate = cluster.member(2);
+        Runnable retry = retryAfterASlowLap(cluster);
+
+        candidate.party.pass(() -> {
+            retry.run();
+            candidate.election.concluded(1);
+        });
+
+        assertThat(candidate.election.isRunning()).isFalse();
+    }
+
+    /** Member 1 acknowledges the token of member 2 and keeps it, until member 2 asks whether it may retry. */
+    private static Runnable retryAfterASlowLap(ElectionCluster cluster) {
+        ElectionCluster.Member slow = cluster.member(1);
+        ElectionCluster.Member candidate = cluster.member(2);
+        slow.party.receiver((from, address, group, message) -> {
+            if (message instanceof Message.Token token) {
+                slow.party.sendUnreliable(candidate.party.ref(), group, new Message.TokenAck(token.number()));
+            }
+        });
+        List<Runnable> retries = new ArrayList<>();
+        candidate.preVote = retries::add;
+        cluster.start(candidate, 1);
+        cluster.network.runFor(1_500);
+        assertThat(retries).hasSize(1);
+        return retries.get(0);
+    }
+
+    @Test
     void shouldElectALivingMemberThoughNobodyTellsOfACrash() {
         long[] ring = {4, 9, 2, 7, 5};
         for (long victim : ring) {
