@@ -18,7 +18,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.client.GavelClient;
@@ -143,7 +142,7 @@ class CrowdIT {
     }
 
     private void bidThroughKills() throws Exception {
-        WebAddress victim = idleWebNode();
+        WebAddress victim = webNodeOutsideTheSale();
         List<SimulatedGuest> unlucky = crowd.guests().stream()
                 .filter(guest -> guest.server().equals(victim.url()))
                 .limit(UNLUCKY_GUESTS)
@@ -168,18 +167,27 @@ class CrowdIT {
                 .isGreaterThan(UNLUCKY_GUESTS);
     }
 
-    /** An auction cannot survive the loss of two of its own nodes in quick succession, and need not. */
-    private WebAddress idleWebNode() throws Exception {
-        Predicate<WebAddress> isIdle = address -> cluster.watched()
-                .status(address.node().toString())
-                .filter(status -> status.role().equals("idle"))
-                .isPresent();
+    /**
+     * An auction cannot survive the loss of two of its own nodes in quick succession, and need not. On a busy machine,
+     * the idle web node may have replaced a stalled member of the sale, which leaves the manager.
+     */
+    private WebAddress webNodeOutsideTheSale() throws Exception {
         return Eventually.USUALLY
                 .sees(
-                        "a web node is idle",
-                        () -> directory.addresses().stream().filter(isIdle).findFirst(),
+                        "a web node is outside the sale",
+                        () -> webNodeAs("idle").or(() -> webNodeAs("inm")),
                         Optional::isPresent)
                 .orElseThrow();
+    }
+
+    private Optional<WebAddress> webNodeAs(String role) {
+        return directory.addresses().stream()
+                .filter(address -> cluster.watched()
+                        .status(address.node().toString())
+                        .filter(status ->
+                                status.role().equals(role) && status.auctionId().isEmpty())
+                        .isPresent())
+                .findFirst();
     }
 
     private Void keepBidding(SimulatedGuest guest) throws IOException {
