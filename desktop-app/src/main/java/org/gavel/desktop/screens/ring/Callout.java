@@ -16,6 +16,7 @@ final class Callout extends Group {
     private static final double GAP = POINTER + 3;
 
     private final VBox box = new VBox();
+    private final Polygon pointer = new Polygon();
     private final String verdict;
     private final String comparison;
 
@@ -27,7 +28,8 @@ final class Callout extends Group {
         if (!comparison.isEmpty()) {
             box.getChildren().add(Labels.untruncated(comparison));
         }
-        getChildren().add(box);
+        pointer.getStyleClass().add("callout-pointer");
+        getChildren().addAll(box, pointer);
         setManaged(false);
     }
 
@@ -61,15 +63,14 @@ final class Callout extends Group {
         double baseY = Math.max(best.getMinY(), Math.min(best.getMaxY(), y));
         double towardsX = Math.signum(x - baseX) * POINTER;
         double towardsY = Math.signum(y - baseY) * POINTER;
-        Polygon pointer = new Polygon(
-                baseX + towardsY,
-                baseY + towardsX,
-                baseX + towardsX,
-                baseY + towardsY,
-                baseX - towardsY,
-                baseY - towardsX);
-        pointer.getStyleClass().add("callout-pointer");
-        getChildren().add(pointer);
+        pointer.getPoints()
+                .setAll(
+                        baseX + towardsY,
+                        baseY + towardsX,
+                        baseX + towardsX,
+                        baseY + towardsY,
+                        baseX - towardsY,
+                        baseY - towardsX);
     }
 
     /** Returns the weighted area that a box would cover. Names matter most, and then nodes. */

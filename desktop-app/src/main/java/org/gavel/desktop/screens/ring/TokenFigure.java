@@ -31,6 +31,9 @@ final class TokenFigure {
     private final Route route;
     private List<Bounds> names = List.of();
     private Callout callout;
+    /** The text in the middle of the ring, or null while this message gets no callout. */
+    private Bounds centre;
+
     private double target;
     private double shown;
 
@@ -69,8 +72,9 @@ final class TokenFigure {
         };
     }
 
-    /** @param centre the text that a callout avoids; null if this message gets no callout */
-    void show(TokenView token, boolean labelled, Bounds centre, boolean still) {
+    /** @param newCentre the text that a callout avoids; null if this message gets no callout */
+    void show(TokenView token, boolean labelled, Bounds newCentre, boolean still) {
+        centre = newCentre;
         Mark mark = mark(token);
         boolean crossed = labelled && mark == Mark.DISCARDED;
         if (crossed != (pill.getGraphic() != null)) {
@@ -86,7 +90,7 @@ final class TokenFigure {
             shown = target;
         }
         place();
-        explain(token, centre);
+        explain(token);
     }
 
     private static String text(TokenView token) {
@@ -99,7 +103,7 @@ final class TokenFigure {
         };
     }
 
-    private void explain(TokenView token, Bounds centre) {
+    private void explain(TokenView token) {
         String verdict =
                 switch (token.fate()) {
                     case DISCARDED -> "Discarded";
@@ -130,9 +134,13 @@ final class TokenFigure {
         return shown != target;
     }
 
+    /** The labels are placed after the messages, so a callout may have to change its side. */
     void avoid(List<Bounds> labels) {
         names = labels;
         place();
+        if (callout != null) {
+            callout.pointAt(boxAt(target), layout, centre, names);
+        }
     }
 
     private void place() {

@@ -167,6 +167,34 @@ class RingPicturesTest {
         });
     }
 
+    /** The first size is that of a lesson's ring in the smallest window. */
+    @ParameterizedTest
+    @CsvSource({"5, 386, 290", "5, 575, 375", "8, 575, 375"})
+    void shouldCoverNoLabelWithACallout(int nodes, int width, int height) {
+        for (int from = 0; from < nodes; from++) {
+            Uid receiver = Statuses.uid((from + 1) % nodes);
+            TokenView token = new TokenView(
+                    1,
+                    Flight.Kind.TOKEN,
+                    Statuses.uid(1),
+                    Statuses.uid(from),
+                    receiver,
+                    1,
+                    Flight.Fate.DISCARDED,
+                    "bccd < deef");
+            ClusterView view = crisis(nodes, List.of(token));
+            draw(view, 14, width, height, ring -> {
+                Bounds callout = bounds(ring.lookup(".token-callout"));
+                assertThat(view.nodes())
+                        .filteredOn(
+                                node -> bounds(ring.figure(node.uid()).label()).intersects(callout))
+                        .extracting(NodeView::name)
+                        .as("covered by the callout at %s", receiver)
+                        .isEmpty();
+            });
+        }
+    }
+
     @Test
     void shouldExplainADiscardedTokenAndEveryOtherMark() {
         draw(crisis(8, List.of(token(1, Flight.Fate.DISCARDED, "bccd < deef"))), 14, 965, 580, ring -> {
