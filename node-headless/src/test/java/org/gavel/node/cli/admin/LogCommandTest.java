@@ -95,7 +95,7 @@ class LogCommandTest {
         assertThat(program.run("log", "verify", data.toString())).isZero();
         assertThat(program.out.get(1)).contains("harmless");
 
-        write(60, 0xff);
+        write(60, ~Files.readAllBytes(file())[60]); // Any fixed value may be there already.
         program.out.clear();
         assertThat(program.run("log", "verify", data.toString())).isEqualTo(4);
         assertThat(program.out.get(0)).contains("is DAMAGED at byte ");
