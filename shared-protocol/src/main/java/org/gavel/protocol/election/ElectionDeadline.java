@@ -24,7 +24,7 @@ final class ElectionDeadline {
     private final Runnable onExpired;
     private final Timers<Timer> timers;
 
-    /** Changes with every progress, which outdates a retry that is waiting for its pre-vote. */
+    /** Changes with every progress and at the end, which outdates a retry that is waiting for its pre-vote. */
     private long progress;
 
     private int failures;
