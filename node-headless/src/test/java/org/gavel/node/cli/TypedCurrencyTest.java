@@ -41,6 +41,8 @@ class TypedCurrencyTest {
         assertRefused(
                 "bid fair-1/1 $50 --as ada",
                 "bid fair-1/1 50 USD --max --as ada",
+                "bid fair-1/1 50 dollars --as ada",
+                "bid fair-1/1 CA$50 --as ada",
                 "clerk fair-1 #1 4 $50",
                 "clerk fair-1 #1 4 USD 50");
 
@@ -56,13 +58,54 @@ class TypedCurrencyTest {
 
         assertRefused(
                 "charge 4 $20 Donation",
+                "charge 4 20 USD Donation",
+                "charge 4 20 pounds Donation",
                 "checkout 4 --paid cash --amount $20",
                 "correct fair-1/1 --price $70",
                 "correct fair-1 --paper @sheets.txt",
-                "clerk fair-1 correct 1 price $70");
+                "clerk fair-1 correct 1 price $70",
+                "clerk fair-1 correct 1 price 70 USD");
 
         desk.run("charge 4 €20 Donation");
         assertThat(desk.run("checkout 4 --json")).contains("\"owedCents\":8000", "\"paidCents\":0");
+    }
+
+    @Test
+    void shouldTakeTheBillsCurrencyAfterASpace() {
+        beginSale();
+        List.of("#1 4 €60", "close all").forEach(line -> desk.run("clerk fair-1 " + line));
+        desk.world.run(5_000);
+
+        desk.run("clerk fair-1 correct 1 price 70 EUR because misheard");
+
+        assertThat(desk.run("charge 4 20 euros Donation")).contains("20.00 EUR for Donation");
+        assertThat(desk.run("charge 4 5 Pound cake")).contains("5.00 EUR for Pound cake");
+        assertThat(desk.run("checkout 4 --json")).contains("\"owedCents\":9500");
+    }
+
+    @Test
+    void shouldSayThatAListNamesAnotherCurrency() throws IOException {
+        Files.writeString(folder.resolve("signs.csv"), "lot,title,start price\n1,Lamp,$40\n");
+        Files.writeString(folder.resolve("codes.csv"), "lot,title,start price\n2,Rug,€9\n3,Vase,20 USD\n");
+        Files.writeString(folder.resolve("euros.csv"), "lot,title,start price\n4,Jar,€9\n");
+        desk.run("event set --currency EUR");
+
+        assertThat(desk.run("sell @signs.csv --way silent --each 1h --name fair --currency EUR"))
+                .contains("prices in $ count as EUR");
+        assertThat(desk.run("sell @codes.csv --into fair-1")).contains("prices in USD count as EUR");
+        assertThat(desk.run("item import @signs.csv")).contains("prices in $ count as EUR");
+        assertThat(desk.run("sell @euros.csv --into fair-1") + desk.run("item import @euros.csv"))
+                .doesNotContain("count as");
+    }
+
+    @Test
+    void shouldChangeTheCurrencyOfAnItemOnlyWithItsStartPrice() {
+        desk.run("item add Mug --id mug --start-price 5 EUR");
+
+        assertRefused("item edit mug --reserve $30");
+
+        desk.run("item edit mug --start-price $6 --reserve $30");
+        assertThat(desk.run(ExitCode.USAGE, "start mug --reserve €8")).contains("is not in $");
     }
 
     @Test
@@ -80,7 +123,11 @@ class TypedCurrencyTest {
     void shouldFollowTheCurrencyOfTheEvent() {
         desk.run("event set --currency EUR");
 
-        assertRefused("event set --goal $500", "start lamp --start-price $8");
+        assertRefused(
+                "event set --goal $500",
+                "start lamp --start-price $8",
+                "item add Mug --start-price $5",
+                "item edit lamp --start-price $5");
 
         assertThat(desk.run("event set --currency USD --goal $500")).contains("Goal: 500.00 USD");
     }

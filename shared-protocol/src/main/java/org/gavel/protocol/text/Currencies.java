@@ -3,13 +3,15 @@ package org.gavel.protocol.text;
 import java.text.DecimalFormatSymbols;
 import java.util.Collections;
 import java.util.Currency;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Recognises currencies. A currency must be distinguished from a suffix that changes the amount, such as {@code 5k},
@@ -44,10 +46,46 @@ final class Currencies {
             "€", "EUR", "EURO", "EUR", "EUROS", "EUR", "£", "GBP", "¥", "JPY", "￥", "JPY", "円", "JPY", "YEN", "JPY",
             "₩", "KRW", "원", "KRW");
 
-    /** Words that the JDK's table does not have, with the sign or code that it has for them. */
-    private static final Map<String, String> SIGNS = Map.of(
-            "DOLLAR", "$", "DOLLARS", "$", "POUND", "GBP", "POUNDS", "GBP", "FRANC", "CHF", "FRANCS", "CHF", "FRANKEN",
-            "CHF", "FR", "CHF", "SFR", "CHF", "US$", "USD");
+    /** Maps words to the name under which {@link Meanings} has their currencies. */
+    private static final Map<String, String> SYNONYMS = Map.of(
+            "DOLLAR", "$", "DOLLARS", "$", "POUND", "£", "POUNDS", "£", "FRANC", "FR", "FRANCS", "FR", "FRANKEN", "FR",
+            "SFR", "CHF", "US$", "USD", "$US", "USD");
+
+    /** Maps a name to the word that the JDK's English names of all its currencies contain. */
+    private static final Map<String, String> FAMILIES = Map.of("$", "Dollar", "£", "Pound", "FR", "Franc");
+
+    /** No abbreviation in {@link #WORDS} means one of these currencies without this class knowing it. */
+    private static final Set<String> WELL_KNOWN = Set.of("EUR", "USD", "GBP", "CHF", "$", "£", "FR");
+
+    /** No ordinary text starts with one of these, unlike "Pound cake" or "TOP prize". */
+    private static final Pattern UNMISTAKABLE =
+            Pattern.compile("(?i)" + SIGN + "|US\\$|EUR|USD|GBP|CHF|euros|dollars|pounds|francs");
+
+    /** Loads the JDK's locales only when two names must be compared. */
+    private static final class Meanings {
+        /** Maps a symbol or an abbreviation, in capitals and without points, to the ISO codes that it may mean. */
+        static final Map<String, Set<String>> CODES = new HashMap<>();
+
+        static {
+            for (Locale locale : Locale.getAvailableLocales()) {
+                if (locale.getCountry().length() == 2) {
+                    DecimalFormatSymbols symbols = DecimalFormatSymbols.getInstance(locale);
+                    String symbol = symbols.getCurrencySymbol().replace(".", "").toUpperCase(Locale.ROOT);
+                    add(symbol, symbols.getInternationalCurrencySymbol());
+                    if (symbol.contains("$")) {
+                        add("$", symbols.getInternationalCurrencySymbol());
+                    }
+                }
+            }
+            FAMILIES.forEach((name, word) -> Currency.getAvailableCurrencies().stream()
+                    .filter(one -> one.getDisplayName(Locale.ENGLISH).contains(word))
+                    .forEach(one -> add(name, one.getCurrencyCode())));
+        }
+
+        private static void add(String name, String code) {
+            CODES.computeIfAbsent(name, first -> new HashSet<>()).add(code);
+        }
+    }
 
     /** Loads the JDK's table of currencies only when a bill needs it. */
     private static final class WithoutDecimals {
@@ -74,29 +112,39 @@ final class Currencies {
         return first.isEmpty() || second.isEmpty() || !Collections.disjoint(first, second);
     }
 
-    /** Returns true only beyond doubt. A word such as 'francs' or 'Rs' has more meanings than the JDK knows. */
+    /**
+     * Returns true only beyond doubt. An abbreviation such as 'Rs' has more meanings than the JDK knows, so it differs
+     * only from a well-known currency.
+     */
     static boolean areDifferent(String one, String other) {
-        return Stream.of(one, other)
-                        .noneMatch(name ->
-                                name.isEmpty() || WORDS.contains(key(name).toLowerCase(Locale.ROOT)))
+        List<String> both = List.of(one, other);
+        boolean isAbbreviated =
+                both.stream().anyMatch(name -> WORDS.contains(key(name).toLowerCase(Locale.ROOT)));
+        return !both.contains("")
+                && (!isAbbreviated || both.stream().map(Currencies::usualName).anyMatch(WELL_KNOWN::contains))
                 && !mayBeSame(one, other);
     }
 
-    /** Returns the ISO codes for which some country writes this currency. */
-    private static Set<String> codesOf(String currency) {
+    static boolean isUnmistakable(String word) {
+        return UNMISTAKABLE.matcher(word).matches();
+    }
+
+    private static String usualName(String currency) {
         // The key of a sign is only its most common meaning.
-        String typed = (currency.length() == 1 ? currency.replace("￥", "¥") : key(currency)).replace(".", "");
-        String wanted = SIGNS.getOrDefault(typed, typed);
+        String typed = (currency.length() == 1 ? currency.replace("￥", "¥") : key(currency))
+                .replace(".", "")
+                .toUpperCase(Locale.ROOT);
+        return typed.equals("€") ? "EUR" : SYNONYMS.getOrDefault(typed, typed);
+    }
+
+    /** Returns the ISO codes that this name may mean, or none if it is unknown. */
+    private static Set<String> codesOf(String currency) {
+        String name = usualName(currency);
         if (Currency.getAvailableCurrencies().stream()
-                .anyMatch(one -> one.getCurrencyCode().equals(wanted))) {
-            return Set.of(wanted);
+                .anyMatch(one -> one.getCurrencyCode().equals(name))) {
+            return Set.of(name);
         }
-        return Stream.of(Locale.getAvailableLocales())
-                .filter(locale -> locale.getCountry().length() == 2)
-                .map(DecimalFormatSymbols::getInstance)
-                .filter(symbols -> symbols.getCurrencySymbol().replace(".", "").equalsIgnoreCase(wanted))
-                .map(DecimalFormatSymbols::getInternationalCurrencySymbol)
-                .collect(Collectors.toSet());
+        return Meanings.CODES.getOrDefault(name, name.contains("$") ? Meanings.CODES.get("$") : Set.of());
     }
 
     static boolean hasDecimals(String currency) {

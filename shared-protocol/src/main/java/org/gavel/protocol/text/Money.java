@@ -2,6 +2,7 @@ package org.gavel.protocol.text;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Reads and writes amounts for the terminal, files and programs. Amounts are whole cents in a {@code long}, in every
@@ -69,6 +70,21 @@ public final class Money {
             throw new IllegalArgumentException(UnicodeCharacters.quoted(text) + " is not in " + expected
                     + "; Gavel does not convert currencies, so type the amount in " + expected);
         }
+    }
+
+    /** Returns a note if a file's prices name other currencies than the one in which they will count. */
+    public static Optional<String> noteOnCurrencies(List<String> named, String currency) {
+        return named.stream()
+                .distinct()
+                .filter(one -> Currencies.areDifferent(one, currency.strip()))
+                .reduce((first, second) -> first + " and " + second)
+                .map(others -> PlainText.line("the prices in " + others + " count as " + currency.strip()
+                        + ", because Gavel does not convert currencies; check them"));
+    }
+
+    /** Returns whether a word after an amount can only be its currency, and not the start of a text. */
+    public static boolean isUnmistakableCurrency(String word) {
+        return Currencies.isUnmistakable(word);
     }
 
     static String withoutCurrency(String text, String currency) {

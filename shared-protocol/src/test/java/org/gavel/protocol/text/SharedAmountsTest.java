@@ -10,8 +10,10 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.charset.StandardCharsets;
+import java.text.DecimalFormatSymbols;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Runs the examples in amounts.json, which the bidding page's tests run as well. */
@@ -60,6 +62,17 @@ class SharedAmountsTest {
                     .isEqualTo(5_00);
         }
         assertThat(Money.parse("Rs 5", "₹")).isEqualTo(5_00);
+    }
+
+    @Test
+    void shouldReadEachCountrysOwnSymbolAsItsCurrency() {
+        Stream.of(Locale.getAvailableLocales())
+                .filter(locale -> locale.getCountry().length() == 2)
+                .map(DecimalFormatSymbols::getInstance)
+                .forEach(symbols -> assertThat(Currencies.areDifferent(
+                                symbols.getCurrencySymbol(), symbols.getInternationalCurrencySymbol()))
+                        .as("%s", symbols.getInternationalCurrencySymbol())
+                        .isFalse());
     }
 
     @Test

@@ -1,6 +1,8 @@
 package org.gavel.desktop.screens.sale;
 
+import java.util.List;
 import java.util.Optional;
+import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.merge.MergePlan;
 import org.gavel.protocol.auction.SaleWord;
@@ -25,6 +27,15 @@ final class ListUpdate {
 
     Optional<MergePlan> plan() {
         return Optional.ofNullable(plan);
+    }
+
+    /** Returns sentences on the prices that the sale would not offer as the list writes them. */
+    List<String> notes() {
+        return list == null
+                ? List.of()
+                : list.notesFor(sale.info().saleWay(), sale.info().currency()).stream()
+                        .map(LedgerModel::sentence)
+                        .toList();
     }
 
     /** Returns the warning that the list affects a bid. */

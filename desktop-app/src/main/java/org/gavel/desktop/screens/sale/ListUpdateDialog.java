@@ -109,6 +109,7 @@ final class ListUpdateDialog {
     private void refresh() {
         update.review(model.list());
         List<String> notes = new ArrayList<>(model.notes());
+        notes.addAll(update.notes());
         notes.add("Lots that are not on the list stay. Reserves and increments are taken from the list.");
         preview.show(update.plan().map(MergePlan::summary).orElse(""), notes);
         changes.getItems()

@@ -221,9 +221,9 @@ public final class SaleForm extends VBox {
                 draft.money()::format,
                 desk.letters().get());
         List<String> notes = new ArrayList<>(model.notes());
-        model.list()
-                .flatMap(usable -> usable.noteFor(draft.way()))
-                .ifPresent(note -> notes.add(LedgerModel.sentence(note)));
+        if (list != null) {
+            list.notesFor(draft.way(), draft.money().currency()).forEach(note -> notes.add(LedgerModel.sentence(note)));
+        }
         preview.show(list == null ? "" : draft.summary(), notes);
         choose.getStyleClass().remove("accent");
         if (model.file() == null && list == null && !draft.firstError().isEmpty()) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.text.Money;
 
 /**
  * A parsed list of lots.
@@ -12,19 +13,22 @@ import org.gavel.protocol.auction.SaleWay;
  * @param notes messages about what was skipped or assumed, for the user to review before the sale
  * @param reading which sheet was read and which column became what
  * @param currency the currency symbol of the amounts, or null if they have none
+ * @param namedCurrencies every symbol, code and word with which the amounts name a currency
  */
-public record LotList(List<Lot> lots, List<String> notes, Reading reading, String currency) {
+public record LotList(
+        List<Lot> lots, List<String> notes, Reading reading, String currency, List<String> namedCurrencies) {
     /** A long evening sale has about 800 lots. */
     public static final int LOTS_MAX = 1_000;
 
     public LotList {
         lots = List.copyOf(lots);
         notes = List.copyOf(notes);
+        namedCurrencies = List.copyOf(namedCurrencies);
     }
 
     /** Creates a list that did not come from a file. */
     public LotList(List<Lot> lots, List<String> notes) {
-        this(lots, notes, Reading.NONE, null);
+        this(lots, notes, Reading.NONE, null, List.of());
     }
 
     /** Returns whether the lot numbers come from the list. Otherwise they are only the positions of the rows. */
@@ -32,8 +36,13 @@ public record LotList(List<Lot> lots, List<String> notes, Reading reading, Strin
         return reading.columns().isEmpty() || reading.has(Meaning.LOT);
     }
 
-    /** Returns a note on the buy-now prices if a sale of this kind would not offer them. */
-    public Optional<String> noteFor(SaleWay way) {
+    /** Returns notes on the prices that a sale of this kind and currency would not offer as they are written. */
+    public List<String> notesFor(SaleWay way, String saleCurrency) {
+        return Stream.concat(noteOnBuyNow(way).stream(), Money.noteOnCurrencies(namedCurrencies, saleCurrency).stream())
+                .toList();
+    }
+
+    private Optional<String> noteOnBuyNow(SaleWay way) {
         long priced = lots.stream().filter(lot -> lot.buyNowCents() != null).count();
         return way != SaleWay.LIVE || priced == 0
                 ? Optional.empty()

@@ -3,10 +3,12 @@ package org.gavel.node.catalogue.lots;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,6 +39,7 @@ final class LotRows {
     private final List<String> unreadCategoryRows = new ArrayList<>();
     private final List<String> headingRows = new ArrayList<>();
     private final Map<String, Integer> rowOfLot = new LinkedHashMap<>();
+    private final Set<String> namedCurrencies = new LinkedHashSet<>();
     /** The first currency symbol in the amounts, or null. */
     private String currency;
 
@@ -91,7 +94,7 @@ final class LotRows {
         if (lots.isEmpty()) {
             throw new LotsFileException(name + " has no lots below its header row", reading);
         }
-        return new LotList(lots, notes(), reading, currency);
+        return new LotList(lots, notes(), reading, currency, List.copyOf(namedCurrencies));
     }
 
     private Lot lot(Row row) {
@@ -251,6 +254,10 @@ final class LotRows {
             Long cents = findings.isUsable(row, meaning)
                     ? prices.cents(meaning == Meaning.STEP ? withoutPlus(cell) : cell)
                     : null;
+            String named = cents == null ? "" : Money.currencyIn(List.of(cell.text()));
+            if (!named.isEmpty()) {
+                namedCurrencies.add(named);
+            }
             Matcher symbol = CURRENCY.matcher(cell.text());
             if (cents != null && symbol.find()) {
                 String found = Normalizer.normalize(symbol.group(), Normalizer.Form.NFKC);

@@ -3,6 +3,7 @@ package org.gavel.node.cli.bidding;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.cli.command.BidderCommand;
+import org.gavel.node.cli.command.ItemCurrency;
 import org.gavel.node.cli.command.MachineWarning;
 import org.gavel.node.cli.options.AmountConverter;
 import org.gavel.node.cli.options.DurationConverter;
@@ -10,12 +11,8 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.InterruptNotice;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.text.Durations;
-import org.gavel.protocol.client.ItemInfo;
-import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
-import org.gavel.protocol.text.Names;
-import org.gavel.protocol.web.EventField;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -44,7 +41,7 @@ public final class StartCommand extends BidderCommand {
 
     @Override
     public int run(AuctionHouse house) {
-        requireCurrency(() -> currency(house));
+        requireCurrency(() -> ItemCurrency.of(house, item));
         CompletableFuture<StartResult> answer = house.start(new StartRequest(item, durationMs, options.as(), startPriceCents, reserveCents, houseSells));
         CompletableFuture<Void> told = CompletableFuture.runAsync(this::sayThatItWaits, CompletableFuture.delayedExecutor(PATIENCE_MS, TimeUnit.MILLISECONDS));
         StartResult started;
@@ -61,22 +58,6 @@ public final class StartCommand extends BidderCommand {
             MachineWarning.print(house, context.lines());
         }
         return ExitCode.DONE;
-    }
-
-    /** An auction has the event's currency, or else its item's. If neither can be read, the start reports the failure. */
-    private String currency(AuctionHouse house) {
-        return await(house.currentWebDirectory()
-                .thenApply(directory -> directory.event().get(EventField.CURRENCY))
-                .thenCompose(ofEvent -> ofEvent.isEmpty() ? currencyOfItem(house) : CompletableFuture.completedFuture(ofEvent))
-                .exceptionally(failure -> ""));
-    }
-
-    private CompletableFuture<String> currencyOfItem(AuctionHouse house) {
-        return house.list(ItemQuery.of(item, ItemQuery.LIMIT_MAX)).thenApply(list -> list.items().stream()
-                .filter(one -> Names.isSame(one.id(), item) && one.currency() != null)
-                .map(ItemInfo::currency)
-                .findFirst()
-                .orElse(""));
     }
 
     private void sayThatItWaits() {

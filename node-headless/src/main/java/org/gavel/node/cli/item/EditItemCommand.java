@@ -1,6 +1,7 @@
 package org.gavel.node.cli.item;
 
 import org.gavel.node.cli.command.BidderCommand;
+import org.gavel.node.cli.command.ItemCurrency;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
@@ -46,7 +47,11 @@ final class EditItemCommand extends BidderCommand {
 
     @Override
     public int run(AuctionHouse house) {
-        await(house.editItem(item, edit()));
+        ItemEdit edit = edit();
+        // Only a new start price may change the item's own currency.
+        requireCurrency(
+                () -> values.startPriceCents == null ? ItemCurrency.of(house, item) : ItemCurrency.ofEvent(house));
+        await(house.editItem(item, edit));
         out(Json.object("edited", item), "changed " + item);
         return ExitCode.DONE;
     }

@@ -23,6 +23,7 @@ public final class ChargeCommand extends EntryCommand {
             index = "1",
             paramLabel = "AMOUNT",
             converter = AmountConverter.class,
+            preprocessor = AmountConverter.BeforeText.class,
             description = "the amount to add")
     long amountCents;
 

@@ -1,10 +1,14 @@
 package org.gavel.node.cli.options;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Stack;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.protocol.text.Money;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.TypeConversionException;
 
@@ -16,6 +20,17 @@ public final class AmountConverter extends SpacedValue {
             return Money.parse(text);
         } catch (IllegalArgumentException e) {
             throw new TypeConversionException(e.getMessage());
+        }
+    }
+
+    /** Joins an amount that a free text follows with its currency, as in {@code 20 EUR Donation}. */
+    public static final class BeforeText implements IParameterPreprocessor {
+        @Override
+        public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec amount, Map<String, Object> info) {
+            if (words.size() > 1 && Money.isUnmistakableCurrency(words.get(words.size() - 2))) {
+                words.push(words.pop() + " " + words.pop());
+            }
+            return false; // picocli continues with the modified arguments
         }
     }
 

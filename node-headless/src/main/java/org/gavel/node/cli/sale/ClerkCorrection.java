@@ -2,6 +2,7 @@ package org.gavel.node.cli.sale;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.gavel.node.client.prompts.CorrectionDoubts;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Change;
@@ -50,6 +51,9 @@ record ClerkCorrection(String saleId, String lot, boolean voids, Integer paddle,
                 paddle = Digits.number(words.get(++i)).orElseThrow();
             } else if (option.equals("price") && price == null && !value.isEmpty()) {
                 price = words.get(++i);
+                if (i + 1 < words.size() && isAmountAndCurrency(price, words.get(i + 1))) {
+                    price += " " + words.get(++i);
+                }
             } else {
                 throw new IllegalArgumentException(USAGE);
             }
@@ -63,6 +67,12 @@ record ClerkCorrection(String saleId, String lot, boolean voids, Integer paddle,
         String saleId = slash < 0 ? current.saleId() : address.substring(0, slash);
         String reason = parts.length > 1 ? parts[1] : "";
         return new ClerkCorrection(saleId, address.substring(slash + 1), voids, paddle, price, reason);
+    }
+
+    /** Two numbers are never joined, because the second may be a paddle. */
+    private static boolean isAmountAndCurrency(String first, String second) {
+        return Stream.of(first, second).anyMatch(word -> word.chars().noneMatch(Character::isDigit))
+                && !Money.currencyIn(List.of(first + " " + second)).isEmpty();
     }
 
     List<String> doubtsIn(Ledger ledger) {

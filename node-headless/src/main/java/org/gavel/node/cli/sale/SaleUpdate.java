@@ -28,7 +28,7 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
         SaleInfo sale = unfinishedSale();
         MergePlan plan = MergePlan.of(sale, list, Money::format);
         report.run();
-        list.noteFor(sale.saleWay()).ifPresent(context.lines()::err);
+        list.notesFor(sale.saleWay(), sale.currency()).forEach(context.lines()::err);
         if (!json) {
             plan.lines().forEach(line -> context.lines().out(PlainText.line(line)));
         }

@@ -341,7 +341,7 @@ public final class SellCommand extends BidderCommand {
                         : closesAtMs.isPresent() ? "" : "; the first lot is open for " + Durations.clock(openMs);
         out(json, what + next);
         printReport(list);
-        list.noteFor(way).ifPresent(context.lines()::err);
+        list.notesFor(way, currency).forEach(context.lines()::err);
         if (currency.isBlank() && context.interactive() && !json()) {
             context.lines().err("this sale's bills show no currency, even if the list has one; --currency sets it");
         }

@@ -8,9 +8,17 @@ const CODE_CHARS_MAX = 3;
 const SPACE = "\u00a0";
 const NUMBER = /^(\d+|[1-9]\d{0,2}([., '_\u066c])\d{3}(?:\2\d{3})*|\d{1,2}(?:,\d\d)+,\d{3})?(?:([.,\u066b])(\d\d?))?$/;
 // The list is fixed, because other letters may change the amount, as in "5k" or "50 ct".
-const CURRENCY = /^(|(?!¢)\p{Sc}|euros?|dollars?|pounds?|francs?|eur|usd|gbp|chf|s?fr\.?|kr\.?|tl|円|元|원)$/u;
-// Each pattern matches the names of one currency. A name that none of them matches may mean any currency.
-const NAMES = [/^(€|eur|euros?)$/, /^(£|gbp)$/, /^(\$|usd)$/, /^chf$/, /^(¥|jpy|円)$/];
+const CURRENCY = /^(|(?!¢)\p{Sc}|us\$|euros?|dollars?|pounds?|francs?|eur|usd|gbp|chf|s?fr\.?|kr\.?|tl|円|元|원)$/u;
+// Each pattern matches names that may mean the same currency. A name that none of them matches may mean any currency.
+const NAMES = [
+  /^(€|eur|euros?)$/,
+  /^(£|gbp|pounds?)$/,
+  /^(\$|us\$|usd|dollars?)$/,
+  /^(chf|francs?|s?fr\.?)$/,
+  /^(¥|jpy|円)$/,
+  /^kr\.?$/,
+  /^tl$/,
+];
 
 /**
  * Writes an amount in the event's format. A word such as "Tokens" always follows the number. A guest from elsewhere
