@@ -147,15 +147,18 @@ final class BidEpisodes {
 
     /** A command that is not known to be a bid, such as a join, is called a request. */
     private static Episode episode(Command command, Wording wording) {
+        // The entry's number distinguishes the answer to a join from the answer to the bid that travels with it.
+        String plainAnswer =
+                "Answer for entry " + key(command.submitted.event()).index();
         if (command.committed == null) {
-            return command.episode("Request", "no commit seen", "Answer");
+            return command.episode("Request", "no commit seen", plainAnswer);
         }
         TraceEvent committed = command.committed.event();
         String took = " in "
                 + Episode.duration(committed.atMs() - command.submitted.event().atMs());
         TraceEvent.Entry.Bid bid = committed.bid();
         if (bid == null) {
-            return command.episode("Request", "committed" + took, "Answer");
+            return command.episode("Request", "committed" + took, plainAnswer);
         }
         String amount = wording.money(committed.group()).format(bid.amountCents());
         String answer = bid.accepted() ? "Accepted" : "Rejected";

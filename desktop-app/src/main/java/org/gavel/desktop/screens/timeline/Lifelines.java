@@ -16,11 +16,16 @@ import org.gavel.protocol.monitor.TraceKind;
 final class Lifelines {
     private record Term(Uid leader, double fromX) {}
 
+    private record Leadership(long group, Uid leader) {}
+
     private final Map<Object, Integer> lanes;
     private final Function<TimelineEntry, Double> position;
     private final List<SpaceTimeDiagram.Span> spans = new ArrayList<>();
     private final Map<Uid, Double> downFromX = new HashMap<>();
     private final Map<Long, Term> terms = new HashMap<>();
+    /** The leaders whose successors have been elected, but that have not yet been seen to step down. */
+    private final Set<Leadership> deposed = new HashSet<>();
+
     private final Set<Uid> seen = new HashSet<>();
 
     private Lifelines(Map<Object, Integer> lanes, Function<TimelineEntry, Double> position) {
@@ -56,20 +61,34 @@ final class Lifelines {
                 add(node, fromX, position.apply(entry), SpaceTimeDiagram.State.DOWN);
             }
             List.copyOf(terms.keySet()).forEach(group -> resign(group, entry));
-        } else if (entry.is(TraceKind.SERVING) || entry.is(TraceKind.SUBMIT_RECEIVED)) {
-            // Only a leader takes commands, which shows a term whose election was not seen.
-            Term term = terms.get(event.group());
-            if (term == null || !term.leader().equals(node)) {
-                double x = position.apply(entry);
-                end(event.group(), x);
-                terms.put(event.group(), new Term(node, x));
-            }
+        } else if (entry.is(TraceKind.SERVING)) {
+            lead(entry);
+        } else if (entry.is(TraceKind.SUBMIT_RECEIVED) && !deposed.contains(new Leadership(event.group(), node))) {
+            // A command shows a term whose election was not seen, unless an old leader beyond a partition took it.
+            lead(entry);
         } else if (entry.is(TraceKind.FENCED) || entry.is(TraceKind.LEFT)) {
             resign(event.group(), entry);
         }
     }
 
+    private void lead(TimelineEntry entry) {
+        long group = entry.event().group();
+        Uid node = entry.event().node();
+        Term term = terms.get(group);
+        if (term != null && term.leader().equals(node)) {
+            return;
+        }
+        if (term != null && entry.is(TraceKind.SERVING)) {
+            deposed.add(new Leadership(group, term.leader()));
+        }
+        deposed.remove(new Leadership(group, node));
+        double x = position.apply(entry);
+        end(group, x);
+        terms.put(group, new Term(node, x));
+    }
+
     private void resign(long group, TimelineEntry entry) {
+        deposed.remove(new Leadership(group, entry.event().node()));
         Term term = terms.get(group);
         if (term != null && term.leader().equals(entry.event().node())) {
             end(group, position.apply(entry));

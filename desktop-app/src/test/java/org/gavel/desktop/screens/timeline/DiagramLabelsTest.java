@@ -32,7 +32,10 @@ class DiagramLabelsTest {
                 .as("the client's arrows are those of the join")
                 .filteredOn(mark -> mark.entry().isClient())
                 .extracting(SpaceTimeDiagram.Mark::note)
-                .containsExactly("Request", "Answer");
+                .containsExactly("Request", "Answer for entry 8");
+        assertThat(entries)
+                .extracting(entry -> entry.event().sentence())
+                .contains("receives the answer for entry 8 from " + EMBER.shortForm());
     }
 
     @Test
@@ -52,6 +55,19 @@ class DiagramLabelsTest {
         assertThat(diagram.arrows())
                 .extracting(diagram::missingReceipt)
                 .containsExactly("No receipt", "No receipt", "ember is down");
+    }
+
+    @Test
+    void shouldKeepTheNewLeadersLineWhenItsPredecessorStillTakesACommand() {
+        add(EMBER, "replication", "submit-received", "appends command 1 as entry 8", SAM, 25, "Sam");
+        add(CEDAR, "replication", "serving", "serves as leader of epoch 2", Uid.NOBODY, 0, "");
+        add(EMBER, "replication", "submit-received", "appends command 1 as entry 9", ADA, 25, "Ada");
+        add(EMBER, "replication", "fenced", "steps down", Uid.NOBODY, 0, "");
+
+        assertThat(diagram().spans())
+                .filteredOn(span -> span.state() == SpaceTimeDiagram.State.AUCTIONEER)
+                .extracting(span -> Double.isInfinite(span.toX()))
+                .containsExactly(false, true);
     }
 
     /** The bid arrives before the join is answered, so it has no message number and no ends at the client. */
