@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class RecoverCommandTest {
     private static final String LAST_BID =
             "The surviving copy of 'Spring fair' has 3 bids; the last is 125.00 EUR by mika"
-                    + " for lot 4. Any later bid is lost and must be placed again.";
+                    + " for lot 4. Any bid that it lacks is lost, even an accepted one, and must be placed again.";
 
     private final Program program = new Program();
 

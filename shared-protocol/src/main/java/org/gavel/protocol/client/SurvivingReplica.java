@@ -27,8 +27,8 @@ public record SurvivingReplica(
     public String describe() {
         String has = bids == 0 ? "no bids" : bids == 1 ? "1 bid" : bids + " bids";
         return "The surviving copy of '" + title + "' has " + has
-                + lastBid.map(bid -> "; the last is " + describe(bid)).orElse("") + ". Any "
-                + (bids == 0 ? "" : "later ") + "bid is lost and must be placed again.";
+                + lastBid.map(bid -> "; the last is " + describe(bid)).orElse("")
+                + ". Any bid that it lacks is lost, even an accepted one, and must be placed again.";
     }
 
     /** Returns the amount of an accepted bid, or the price of a buy-now. */
