@@ -80,7 +80,8 @@ class TypedCurrencyTest {
 
         assertThat(desk.run("charge 4 20 euros Donation")).contains("20.00 EUR for Donation");
         assertThat(desk.run("charge 4 5 Pound cake")).contains("5.00 EUR for Pound cake");
-        assertThat(desk.run("checkout 4 --json")).contains("\"owedCents\":9500");
+        assertThat(desk.run("charge 4 5 Dollars for Scholars")).contains("5.00 EUR for Dollars for Scholars");
+        assertThat(desk.run("checkout 4 --json")).contains("\"owedCents\":10000");
     }
 
     @Test

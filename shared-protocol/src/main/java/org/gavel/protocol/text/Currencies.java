@@ -57,9 +57,9 @@ final class Currencies {
     /** No abbreviation in {@link #WORDS} means one of these currencies without this class knowing it. */
     private static final Set<String> WELL_KNOWN = Set.of("EUR", "USD", "GBP", "CHF", "$", "£", "FR");
 
-    /** No ordinary text starts with one of these, unlike "Pound cake" or "TOP prize". */
+    /** No ordinary text starts with one of these, unlike "Pound cake", "Dollars for Scholars" or "TOP prize". */
     private static final Pattern UNMISTAKABLE =
-            Pattern.compile("(?i)" + SIGN + "|US\\$|EUR|USD|GBP|CHF|euros|dollars|pounds|francs");
+            Pattern.compile(SIGN + "|(?i:US\\$|EUR|USD|GBP|CHF)|euros|dollars|pounds|francs");
 
     /** Loads the JDK's locales only when two names must be compared. */
     private static final class Meanings {
@@ -80,6 +80,10 @@ final class Currencies {
             FAMILIES.forEach((name, word) -> Currency.getAvailableCurrencies().stream()
                     .filter(one -> one.getDisplayName(Locale.ENGLISH).contains(word))
                     .forEach(one -> add(name, one.getCurrencyCode())));
+            // The JDK knows C$ only as Nicaragua's, and not that Panama's balboa circulates as a dollar.
+            add("C$", "CAD");
+            add("$", "PAB");
+            add("B/", "USD");
         }
 
         private static void add(String name, String code) {

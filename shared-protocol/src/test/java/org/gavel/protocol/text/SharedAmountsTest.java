@@ -62,6 +62,7 @@ class SharedAmountsTest {
                     .isEqualTo(5_00);
         }
         assertThat(Money.parse("Rs 5", "₹")).isEqualTo(5_00);
+        assertThat(Money.parse("C$5", "CAD")).isEqualTo(5_00);
     }
 
     @Test
