@@ -60,6 +60,7 @@ final class Lifelines {
             if (fromX != null) {
                 add(node, fromX, position.apply(entry), SpaceTimeDiagram.State.DOWN);
             }
+            deposed.removeIf(earlier -> earlier.leader().equals(node));
             List.copyOf(terms.keySet()).forEach(group -> resign(group, entry));
         } else if (entry.is(TraceKind.SERVING)) {
             lead(entry);
