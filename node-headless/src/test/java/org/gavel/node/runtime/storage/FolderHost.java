@@ -49,6 +49,9 @@ public final class FolderHost implements AutoCloseable {
     }
 
     private Object callStore(Method method, Object[] arguments) throws Throwable {
+        if (method.getName().equals("writeInProgress")) {
+            return 0L; // Minutes of simulated time can pass while the writer's thread tidies up after a write.
+        }
         if (arguments == null || !(arguments[arguments.length - 1] instanceof Runnable onStored)) {
             return call(files, method, arguments);
         }
