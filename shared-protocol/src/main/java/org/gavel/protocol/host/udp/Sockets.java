@@ -112,6 +112,10 @@ final class Sockets {
         return lastSender;
     }
 
+    boolean hasChannelTo(Address peer) {
+        return peers.to(peer) != null;
+    }
+
     UdpCounters counters() {
         return new UdpCounters(sent, sentBytes, received, receivedBytes, sendFailures, foreign, crashHints, notWatched, door.refused());
     }

@@ -143,6 +143,12 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
         return sockets.counters();
     }
 
+    /** Returns whether this peer's datagrams have a channel of their own. It must be called on the host's thread. */
+    boolean hasChannelTo(Address peer) {
+        assert loop.isOwnThread();
+        return sockets.hasChannelTo(peer);
+    }
+
     public UdpHostSettings settings() {
         return settings;
     }

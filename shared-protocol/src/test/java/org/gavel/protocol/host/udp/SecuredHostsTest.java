@@ -181,10 +181,12 @@ class SecuredHostsTest {
                 assertThat(flood.thread.isAlive()).isTrue();
             }
             UdpHost anna = host(new Inbox(), hall(KEY));
-            for (byte[] received = null; received == null; received = inbox.received.poll(1, TimeUnit.MILLISECONDS)) {
+            // A greeting that arrives while the flooding thread waits for a core does not earn a channel.
+            while (!CompletableFuture.supplyAsync(() -> bert.hasChannelTo(anna.address()), bert)
+                    .join()) {
                 send(anna, bert.address(), "hello".getBytes(UTF_8));
+                inbox.received.poll(1, TimeUnit.MILLISECONDS);
             }
-            counters(bert); // This waits for the end of the iteration that received the datagram.
             bids.forEach(bid -> send(anna, bert.address(), bid.getBytes(UTF_8)));
             assertThat(inbox.until("bid 299"))
                     .filteredOn(text -> !text.equals("hello"))
