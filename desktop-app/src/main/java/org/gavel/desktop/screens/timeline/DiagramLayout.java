@@ -282,7 +282,12 @@ final class DiagramLayout {
             case NOMINATION -> "Own ID is back";
             case AUCTIONEER, MANAGER -> wording.place(entry) + " leads";
             case CLIENT -> episode == null ? "" : episode.notes().get(entry.number());
-            case ROUTINE -> event.is(TraceKind.DEAD) ? "Gives up on " + wording.name(event.subject()) : event.kind();
+            case ROUTINE ->
+                switch (event.type()) {
+                    case DEAD -> "Gives up on " + wording.name(event.subject());
+                    case RESTARTED -> "Sees " + wording.name(event.subject()) + " restart";
+                    default -> event.kind();
+                };
             case DOT ->
                 switch (event.type()) {
                     case PROMISED -> "Quorum";

@@ -50,9 +50,11 @@ final class Outages {
         return entry.event().protocol().equals(TimelineEntry.CONCLUDED) && !entry.is(TraceKind.RESTARTED);
     }
 
+    /** Returns whether the entry's own node starts. A failure detector's "restarted" is about another node. */
     static boolean isStart(TimelineEntry entry) {
-        return entry.is(TraceKind.RESTARTED)
-                || entry.is(TraceKind.START) && entry.event().protocol().equals("discovery");
+        String protocol = entry.event().protocol();
+        return entry.is(TraceKind.RESTARTED) && protocol.equals(TimelineEntry.CONCLUDED)
+                || entry.is(TraceKind.START) && protocol.equals("discovery");
     }
 
     /** Notes the nodes that have gone down or come back, and returns whether there are any. */

@@ -70,6 +70,35 @@ class DiagramLabelsTest {
                 .containsExactly(false, true);
     }
 
+    @Test
+    void shouldGiveARestartedLeaderItsLineAgainWhenItTakesACommand() {
+        add(EMBER, "replication", "submit-received", "appends command 1 as entry 8", SAM, 25, "Sam");
+        add(CEDAR, "replication", "serving", "serves as leader of epoch 2", Uid.NOBODY, 0, "");
+        add(CEDAR, "replication", "fenced", "steps down", Uid.NOBODY, 0, "");
+        add(EMBER, "discovery", "start", "starts", Uid.NOBODY, 0, "");
+        add(EMBER, "replication", "submit-received", "appends command 1 as entry 12", ADA, 25, "Ada");
+
+        assertThat(diagram().spans())
+                .filteredOn(span -> span.state() == SpaceTimeDiagram.State.AUCTIONEER)
+                .extracting(span -> Double.isInfinite(span.toX()))
+                .containsExactly(false, false, true);
+    }
+
+    @Test
+    void shouldNotShowANodeAsRestartedWhenItNoticesTheRestartOfAnother() {
+        add(EMBER, "replication", "serving", "serves as leader of epoch 2", Uid.NOBODY, 0, "");
+        TraceEvent noticed = new TraceEvent(AT_MS, EMBER, "heartbeat", "restarted", 0, CEDAR, "its process has exited");
+        entries.add(new TimelineEntry(entries.size(), noticed, ""));
+
+        SpaceTimeDiagram diagram = diagram(true);
+        assertThat(diagram.spans()).singleElement().satisfies(span -> assertThat(span.toX())
+                .as("the end of the leader's line")
+                .isInfinite());
+        assertThat(diagram.marks())
+                .extracting(SpaceTimeDiagram.Mark::note)
+                .containsExactly("ember leads", "Sees cedar restart");
+    }
+
     /** The bid arrives before the join is answered, so it has no message number and no ends at the client. */
     private void joinAndBid(Uid bidder) {
         add(EMBER, "replication", "submit-received", "appends command 1 as entry 8", SAM, 25, "Sam");
@@ -88,8 +117,13 @@ class DiagramLabelsTest {
     }
 
     private SpaceTimeDiagram diagram() {
+        return diagram(false);
+    }
+
+    private SpaceTimeDiagram diagram(boolean routine) {
         Wording wording = new Wording();
         wording.name(EMBER, "ember");
-        return DiagramLayout.of(entries, List.of(), List.of(EMBER, CEDAR), Topic.ALL, false, null, wording);
+        wording.name(CEDAR, "cedar");
+        return DiagramLayout.of(entries, List.of(), List.of(EMBER, CEDAR), Topic.ALL, routine, null, wording);
     }
 }
