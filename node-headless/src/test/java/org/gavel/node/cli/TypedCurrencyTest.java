@@ -110,6 +110,24 @@ class TypedCurrencyTest {
     }
 
     @Test
+    void shouldKeepTheCodeOfAnItemWhoseOtherPricesAreTypedWithItsSign() {
+        desk.run("item add Mug --id mug --start-price 5 CAD");
+
+        desk.run("item edit mug --reserve $30 --increment $2 --buy-now $90");
+
+        assertThat(desk.run(ExitCode.USAGE, "start mug --reserve €8")).contains("is not in CAD");
+    }
+
+    @Test
+    void shouldGiveAnItemWithoutACurrencyThatOfAnyPrice() {
+        desk.run("item add Mug --id mug --start-price 5");
+
+        desk.run("item edit mug --reserve €30");
+
+        assertThat(desk.run(ExitCode.USAGE, "start mug --reserve $8")).contains("is not in €");
+    }
+
+    @Test
     void shouldFollowTheCurrencyOfASingleItem() {
         desk.run("item add Mug --id mug --start-price 5 EUR");
 

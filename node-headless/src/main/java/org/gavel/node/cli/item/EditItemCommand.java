@@ -47,16 +47,21 @@ final class EditItemCommand extends BidderCommand {
 
     @Override
     public int run(AuctionHouse house) {
-        ItemEdit edit = edit();
-        // Only a new start price may change the item's own currency.
-        requireCurrency(
-                () -> values.startPriceCents == null ? ItemCurrency.of(house, item) : ItemCurrency.ofEvent(house));
+        ItemEdit edit = edit(values.currency());
+        if (values.startPriceCents != null) {
+            requireCurrency(() -> ItemCurrency.ofEvent(house));
+        } else if (edit.currency() != null) {
+            // Only a new start price may change the item's currency, so a reserve of $30 leaves it in CAD.
+            String present = ItemCurrency.of(house, item);
+            requireCurrency(() -> present);
+            edit = present.isEmpty() ? edit : edit(null);
+        }
         await(house.editItem(item, edit));
         out(Json.object("edited", item), "changed " + item);
         return ExitCode.DONE;
     }
 
-    private ItemEdit edit() {
+    private ItemEdit edit(String currency) {
         if (noReserve && values.reserveCents != null) {
             throw CliException.usage("give either --reserve or --no-reserve");
         }
@@ -75,7 +80,7 @@ final class EditItemCommand extends BidderCommand {
                 noReserve,
                 values.buyNowCents,
                 noBuyNow,
-                values.currency());
+                currency);
         if (edit.equals(NO_CHANGE)) {
             throw CliException.usage(
                     "say what to change, with --title, --description, --start-price, --increment, --reserve or --buy-now");
