@@ -99,7 +99,7 @@ class CrowdIT {
             history = new GuestHistory(recorder);
             openDoors();
             bidThroughKills();
-            assertPhonesShow(await(clerk.sale(saleId)));
+            assertPhonesShow(saleAfterLastBid());
 
             SaleInfo result = endSale();
             history.results(result, CLERK);
@@ -235,6 +235,18 @@ class CrowdIT {
     private void awaitMoreBids() throws Exception {
         int wanted = judged.size() + BIDS_A_PHASE;
         crowd.until("the guests' bids are answered", () -> judged.size() >= wanted);
+    }
+
+    /** The clerk's client reads its own copy, which may get a bid after the guest has its answer. */
+    private SaleInfo saleAfterLastBid() {
+        long lastSeq = judged.stream()
+                .map(Judged::answer)
+                .filter(Answer::isAccepted)
+                .mapToLong(Answer::seq)
+                .max()
+                .orElseThrow();
+        return Eventually.USUALLY.sees(
+                "the clerk has the last bid", () -> await(clerk.sale(saleId)), sale -> sale.seq() >= lastSeq);
     }
 
     private SaleInfo endSale() throws Exception {

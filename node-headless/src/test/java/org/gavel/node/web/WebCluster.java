@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.runtime.NodeConfig;
 import org.gavel.node.runtime.NodeOutput;
@@ -24,6 +25,7 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClientSettings;
+import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Address;
@@ -122,6 +124,14 @@ public final class WebCluster implements AutoCloseable {
     /** Returns the client that starts sales and is their clerk. */
     public GavelClient clerk() {
         return clerk;
+    }
+
+    /** Returns a lot once it is as wanted in the clerk's copy, which may get a bid after the phones do. */
+    public LotInfo awaitLot(String sale, String lot, Predicate<LotInfo> isWanted) {
+        return Eventually.USUALLY.sees(
+                "the clerk has the bids on lot " + lot,
+                () -> await(clerk.sale(sale)).lot(lot),
+                isWanted);
     }
 
     /** Opens a Java client, which is closed with the cluster. */

@@ -42,10 +42,9 @@ class HistoryInBrowserTest {
                     .bid(sale, "1", "amountCents", 90_00)
                     .ok();
             page.awaitText("Outbid on Teapot");
-            cluster.command(
-                    sale,
-                    SaleWord.removeBids(
-                            await(cluster.clerk().sale(sale)).lot("1").paddle(), ""));
+            int joker = cluster.awaitLot(sale, "1", lot -> lot.priceCents() == 90_00)
+                    .paddle();
+            cluster.command(sale, SaleWord.removeBids(joker, ""));
             page.awaitText("You have the highest bid on Teapot again");
             page.awaitText("Taken back");
             page.awaitText("Your maximum of €30 was shown as a bid");
@@ -108,7 +107,7 @@ class HistoryInBrowserTest {
             page.checkIn("Anna");
             page.tap("link", "Teapot*");
             leadWithMaximum(page, "80");
-            int anna = await(cluster.clerk().sale(sale)).lot("1").paddle();
+            int anna = cluster.awaitLot(sale, "1", lot -> lot.paddle() != 7).paddle();
 
             cluster.command(sale, SaleWord.undoOf("1", anna, ""));
 
