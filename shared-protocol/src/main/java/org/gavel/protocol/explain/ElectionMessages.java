@@ -58,7 +58,8 @@ public record ElectionMessages(Map<Uid, Part> ring, List<ElectionMessage> all, b
 
     /** Returns whether the event is an end of the hop that brings the record's announcement back to the winner. */
     static boolean endsLap(TraceEvent event, Succession record) {
-        return (event.is(TraceKind.ELECTED_SENT) || event.is(TraceKind.ELECTED_RECEIVED))
+        return ElectionMessage.isEnd(event)
+                && (event.is(TraceKind.ELECTED_SENT) || event.is(TraceKind.ELECTED_RECEIVED))
                 && event.subject().equals(record.leader())
                 && MessageKey.of(event).receiver().equals(record.leader())
                 && event.epoch() == record.epoch();
