@@ -97,7 +97,10 @@ final class ReportFields {
         return table.rows() != null
                 && each(
                         table.rows(),
-                        row -> isId(row.uid()) && row.state() != null && (row.owner() == null || areValid(row.owner())))
+                        row -> isId(row.uid())
+                                && row.logId() != null
+                                && row.state() != null
+                                && (row.owner() == null || areValid(row.owner())))
                 && !table.voters().isEmpty()
                 && each(table.voters(), voters -> each(voters, ReportFields::isId));
     }
