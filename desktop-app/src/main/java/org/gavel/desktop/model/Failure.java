@@ -9,9 +9,11 @@ public enum Failure {
     /** It announced a graceful shutdown. */
     SHUT_DOWN;
 
+    static final String SHUTDOWN_REASON = "shut down";
+
     /** Returns the failure that a {@link NodeView#why() reason} describes. */
     public static Failure of(String why) {
-        if (why.contains("shut down")) {
+        if (why.contains(SHUTDOWN_REASON)) {
             return SHUT_DOWN;
         }
         return why.contains("its port is") || why.contains("exited") ? CRASHED : SILENT;

@@ -41,6 +41,11 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHe
             newAuctionId.isEmpty() ? List.of() : cells, readOnly && newRole.leads(), status);
     }
 
+    /** Returns this node with the reason that an announced shutdown gives. */
+    public NodeView asShutDown() {
+        return new NodeView(uid, name, role, auctionId, health, electing, beat, seenMsAgo, downMs, Failure.SHUTDOWN_REASON, cells, readOnly, status);
+    }
+
     /** Returns whether it leads its auction. A node that is also the manager has that role, and only its log shows the other. */
     public boolean leadsAuction() {
         return role == Role.ACTIVE || role == Role.INM && StatusReports.ofAuction(status).filter(GroupReport::leads).isPresent();

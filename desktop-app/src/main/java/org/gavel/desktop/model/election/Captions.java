@@ -7,7 +7,6 @@ import org.gavel.protocol.explain.ElectionAccount.Names;
 import org.gavel.protocol.explain.Trigger;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.PlainText;
-import org.gavel.protocol.wire.FailureCause;
 
 /** Words the steps of one election. */
 final class Captions {
@@ -40,20 +39,16 @@ final class Captions {
                 : "The auction cannot accept a bid without an auctioneer.";
         return switch (evidence.cause()) {
             case FIRST -> new Caption("There is no " + office + " yet", "The nodes elect one among themselves.");
-            case ENDED -> new Caption(who + (isShutDown() ? "shuts down" : "crashes"), effect);
+            case ENDED -> new Caption(who + (evidence.isShutDown() ? "shuts down" : "crashes"), effect);
             case YIELDED -> new Caption(who + "steps down", "It finishes its pending requests first.");
             case SILENT -> new Caption(who + "stops responding", effect);
             case ITSELF, UNKNOWN -> new Caption("Contact with " + who + "is lost", effect);
         };
     }
 
-    private boolean isShutDown() {
-        return evidence.findings().anyMatch(finding -> finding.cause() == FailureCause.SHUTDOWN);
-    }
-
     Caption suspicion(List<Uid> witnesses) {
         String former = name(evidence.former());
-        if (isShutDown()) {
+        if (evidence.isShutDown()) {
             return new Caption(
                     subject(witnesses, "learns", "learn") + " that " + former + " has left",
                     "It announced its shutdown, so nobody waits for a timeout.");

@@ -10,6 +10,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Finding;
 
 /**
@@ -50,6 +51,11 @@ public record ElectionEvidence(long group, Uid former, Uid leader, List<TraceEve
         return origin().map(found -> Stream.of(found.recorded().finding()))
                 .orElseGet(() -> verdicts().stream().map(TraceEvent::finding))
                 .filter(Objects::nonNull);
+    }
+
+    /** Returns whether the previous leader announced its shutdown. */
+    boolean isShutDown() {
+        return findings().anyMatch(finding -> finding.cause() == FailureCause.SHUTDOWN);
     }
 
     /** Returns what happened to the previous leader. The steps of a running election cannot wait for its record. */

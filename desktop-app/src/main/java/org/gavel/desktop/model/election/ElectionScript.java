@@ -16,6 +16,7 @@ import org.gavel.protocol.link.Links;
  * @param group the ring's group or an auction's
  * @param auctionId the auction whose auctioneer is elected; empty for a manager, or if the auction is unknown
  * @param cause what happened to the previous leader
+ * @param shutDown whether the previous leader announced its shutdown
  * @param former the previous leader, or NOBODY
  * @param leader the new leader; NOBODY until the election has finished
  * @param nominees the nodes that may already be leading, and must not be shown so before the last step
@@ -32,6 +33,7 @@ public record ElectionScript(
         long group,
         String auctionId,
         Cause cause,
+        boolean shutDown,
         Uid former,
         Uid leader,
         Set<Uid> nominees,

@@ -79,6 +79,7 @@ public final class ScriptWriter {
                 evidence.group(),
                 auctionId,
                 evidence.cause(),
+                evidence.isShutDown(),
                 evidence.former(),
                 evidence.leader(),
                 Set.copyOf(hidden),

@@ -224,7 +224,8 @@ final class Projection {
             Role deposed = script.isOfRing() ? roleBefore(node) : Role.FORMER;
             return node.with(node.role() == leaderRole() ? deposed : node.role(), node.auctionId(), health, false);
         }
-        return node.with(leaderRole(), script.isOfRing() ? node.auctionId() : script.auctionId(), health, false);
+        NodeView shown = script.shutDown() && !health.isLiving() ? node.asShutDown() : node;
+        return shown.with(leaderRole(), script.isOfRing() ? node.auctionId() : script.auctionId(), health, false);
     }
 
     /** A leader beyond a partition does not know that it is being replaced. */

@@ -45,7 +45,7 @@ record ResultModel(
         Cause cause = account.map(ElectionAccount::cause).orElse(script.isReElection() ? Cause.ITSELF : script.cause());
         int candidates = account.map(known -> known.candidates().size())
                 .orElse(script.candidates().size());
-        boolean shutDown = account.filter(ElectionAccount::shutDown).isPresent();
+        boolean shutDown = account.map(ElectionAccount::shutDown).orElse(script.shutDown());
         String tookOver =
                 leader + " took over" + (script.isOfRing() ? " as manager" : item.isEmpty() ? "" : " " + item);
         String headline =

@@ -49,7 +49,7 @@ record StepModel(
         return switch (stage) {
             case CRASH ->
                 switch (script.cause()) {
-                    case ENDED -> "Crash";
+                    case ENDED -> script.shutDown() ? "Shutdown" : "Crash";
                     case FIRST -> "Start";
                     case YIELDED -> "Handover";
                     case SILENT, UNKNOWN, ITSELF -> "Failure";

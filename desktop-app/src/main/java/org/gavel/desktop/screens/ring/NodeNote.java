@@ -50,10 +50,11 @@ record NodeNote(String state, String detail) {
             return new NodeNote(state, NO_QUORUM);
         }
         String told = auction.isEmpty() ? view.elections().scene().note(node.uid()) : "";
-        // A replayed crash has no reason, because the node has restarted. Its present faults came later.
-        boolean isPastCrash = kind == Kind.CRASHED && node.why().isEmpty();
+        // A replayed crash has no reason, because the node has restarted. No fault explains it, or a shutdown.
+        boolean hasEnded =
+                kind == Kind.CRASHED && (node.why().isEmpty() || Failure.of(node.why()) == Failure.SHUT_DOWN);
         String fault =
-                told.isEmpty() && !isPastCrash && !node.status().faultsAfter(0).isEmpty()
+                told.isEmpty() && !hasEnded && !node.status().faultsAfter(0).isEmpty()
                         ? InjectedFaults.of(view).note(node.uid())
                         : told;
         if (!fault.isEmpty()) {

@@ -39,7 +39,7 @@ final class DiagramLegend extends FlowPane {
         arrow("Message", Pen.SOLID);
         arrow("Reply", Pen.REPLY);
         arrow("Announcement", Pen.ANNOUNCEMENT);
-        symbol("Crash", Symbol.CRASH);
+        symbol("Down", Symbol.CRASH);
         symbol("Suspicion", Symbol.SUSPICION);
         symbol("Token discarded", Symbol.DISCARD);
         Label stretched = add("1 ms, stretched", LINE_WIDTH, 1, pen -> {

@@ -34,4 +34,20 @@ class ResultModelTest {
                 .contains(killed.get(1).name(), "had been declared dead")
                 .contains("; " + watched.world().manager().name() + " was not in this auction.");
     }
+
+    @Test
+    void shouldNotCallAShutdownACrashBeforeTheWinnersRecordIsKnown() {
+        WatchedWorld watched = new WatchedWorld(1);
+        watched.world().startNodes(7);
+        watched.run(4_000, tick -> {});
+        SimulatedNode manager = watched.world().manager();
+        manager.terminate();
+        watched.run(4_000, tick -> {});
+
+        ClusterView view = watched.view();
+        List<ElectionScript> scripts = view.elections().scripts();
+        ResultModel card = ResultModel.of(scripts.get(scripts.size() - 1), view, Optional.empty(), "");
+
+        assertThat(card.headline()).startsWith(manager.name() + " shut down. ");
+    }
 }

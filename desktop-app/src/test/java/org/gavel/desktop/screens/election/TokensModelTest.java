@@ -37,6 +37,7 @@ class TokensModelTest {
                 GROUP,
                 "lamp-1",
                 null,
+                false,
                 Uid.NOBODY,
                 Uid.NOBODY,
                 none,

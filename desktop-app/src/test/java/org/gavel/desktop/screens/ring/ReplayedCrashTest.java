@@ -30,6 +30,7 @@ class ReplayedCrashTest {
 
         assertThat(note(now, view)).contains("isolated");
         assertThat(note(replayed, view)).startsWith("Crashed").doesNotContain("isolated");
+        assertThat(note(replayed.asShutDown(), view)).startsWith("Shut down").doesNotContain("isolated");
     }
 
     private static String note(NodeView node, ClusterView view) {
