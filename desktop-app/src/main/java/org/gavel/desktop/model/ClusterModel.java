@@ -256,12 +256,12 @@ public final class ClusterModel {
         return nodes;
     }
 
-    /** Returns the app's own reason for a node being down, unless that is mere silence and the other nodes know more. */
+    /** Returns the app's own reason for a node being down, unless the other nodes know more. */
     private static String why(NodeReport report, Verdicts.Verdict verdict) {
         if (verdict == null) {
             return report.lostWhy();
         }
-        boolean knowsMore = Failure.of(report.lostWhy()) == Failure.SILENT && Failure.of(verdict.why()) != Failure.SILENT;
+        boolean knowsMore = Failure.of(verdict.why()).compareTo(Failure.of(report.lostWhy())) > 0;
         return report.isLost() && !knowsMore ? report.lostWhy() : verdict.why();
     }
 

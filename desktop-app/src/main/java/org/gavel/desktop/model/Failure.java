@@ -1,6 +1,6 @@
 package org.gavel.desktop.model;
 
-/** How a node went down, as far as the evidence shows. */
+/** How a node went down, as far as the evidence shows. The constants go from the vaguest to the most exact. */
 public enum Failure {
     /** It stopped responding. It may have crashed, or it may be frozen or cut off. */
     SILENT,

@@ -25,8 +25,9 @@ final class Verdicts {
      * @param deadMs   it gave the other up then; -1 while it only verifies
      * @param proven   it saw that the process has ended, or was told so by that process itself
      * @param crashed  it has that proof, or found that nothing listens on the port
+     * @param shutDown the other announced its shutdown
      */
-    private record Doubt(long sinceMs, long deadMs, boolean proven, boolean crashed) { }
+    private record Doubt(long sinceMs, long deadMs, boolean proven, boolean crashed, boolean shutDown) { }
 
     /** What follows for the window: {@link NodeHealth#DEAD}, or {@link NodeHealth#SUSPECTED} while too few have given it up. */
     record Verdict(NodeHealth health, long sinceMs, String why) { }
@@ -45,9 +46,9 @@ final class Verdicts {
         Map<Uid, Doubt> ofSubject = doubts.computeIfAbsent(event.subject(), uid -> new LinkedHashMap<>());
         boolean isEvidence = !moved.contains(event.subject().toString());
         switch (event.type()) {
-            case SUSPECTED -> ofSubject.put(event.node(), new Doubt(atMs, -1, false, false));
-            case DEAD -> ofSubject.merge(event.node(), new Doubt(atMs, atMs, isEvidence && event.isProofOfEnd(), isEvidence && event.showsCrash()),
-                (before, dead) -> new Doubt(before.sinceMs, atMs, dead.proven, dead.crashed));
+            case SUSPECTED -> ofSubject.put(event.node(), new Doubt(atMs, -1, false, false, false));
+            case DEAD -> ofSubject.merge(event.node(), new Doubt(atMs, atMs, isEvidence && event.isProofOfEnd(), isEvidence && event.showsCrash(), event.isShutdownNotice()),
+                (before, dead) -> new Doubt(before.sinceMs, atMs, dead.proven, dead.crashed, dead.shutDown));
             case CLEARED -> ofSubject.remove(event.node());
             default -> { }
         }
@@ -86,6 +87,7 @@ final class Verdicts {
         int gaveUp = 0;
         boolean proven = false;
         boolean crashed = false;
+        boolean shutDown = false;
         // Members watch members: of one that is none yet they may just have found out that its former start has ended.
         boolean joining = !"member".equals(report.status().phase());
         for (Map.Entry<Uid, Doubt> each : by.entrySet()) {
@@ -94,6 +96,7 @@ final class Verdicts {
             if (doubt.deadMs >= 0 && witnesses.contains(each.getKey()) && (overdue || known || report.heardMs() <= doubt.sinceMs)) {
                 gaveUp++;
                 proven |= known;
+                shutDown |= known && doubt.shutDown;
                 crashed |= doubt.crashed && !joining;
                 sinceMs = Math.min(sinceMs, doubt.deadMs);
             }
@@ -102,7 +105,7 @@ final class Verdicts {
             return Optional.empty();
         }
         if (proven) {
-            return Optional.of(new Verdict(NodeHealth.DEAD, sinceMs, "its process has exited"));
+            return Optional.of(new Verdict(NodeHealth.DEAD, sinceMs, shutDown ? Failure.SHUTDOWN_REASON : "its process has exited"));
         }
         String evidence = crashed ? "its port is closed; " : "";
         // A node beyond a partition is declared dead too, so silence alone counts only once the app has missed a heartbeat itself.

@@ -179,6 +179,17 @@ class ClusterModelTest {
         assertThat(node(2).why()).isEqualTo("its process has exited");
     }
 
+    @Test
+    void shouldLearnOfAShutdownFromTheMembersIfItMissedTheAnnouncement() {
+        feed.pass(100);
+        feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber has shut down")
+            .with(new Finding(FailureCause.SHUTDOWN, true, true)));
+        assertThat(Failure.of(node(2).why())).isEqualTo(Failure.SHUT_DOWN);
+
+        feed.lose(Statuses.member(2, RING), "its port is gone");
+        assertThat(Failure.of(node(2).why())).as("after the app has found the port closed").isEqualTo(Failure.SHUT_DOWN);
+    }
+
     /** It was started again before the others had found out that its former start has ended. */
     @Test
     void shouldNotTakeTheEndOfAFormerStartForThatOfTheNextOne() {

@@ -50,13 +50,15 @@ record NodeNote(String state, String detail) {
             return new NodeNote(state, NO_QUORUM);
         }
         String told = auction.isEmpty() ? view.elections().scene().note(node.uid()) : "";
-        // A replayed crash has no reason, because the node has restarted. No fault explains it, or a shutdown.
-        boolean hasEnded =
+        // A replayed crash has no reason, because the node has restarted. Injected faults explain neither such
+        // a crash nor a shutdown.
+        boolean isUnrelatedToFaults =
                 kind == Kind.CRASHED && (node.why().isEmpty() || Failure.of(node.why()) == Failure.SHUT_DOWN);
-        String fault =
-                told.isEmpty() && !hasEnded && !node.status().faultsAfter(0).isEmpty()
-                        ? InjectedFaults.of(view).note(node.uid())
-                        : told;
+        String fault = told.isEmpty()
+                        && !isUnrelatedToFaults
+                        && !node.status().faultsAfter(0).isEmpty()
+                ? InjectedFaults.of(view).note(node.uid())
+                : told;
         if (!fault.isEmpty()) {
             return new NodeNote(state, fault);
         }

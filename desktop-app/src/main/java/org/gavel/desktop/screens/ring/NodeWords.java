@@ -22,7 +22,7 @@ public final class NodeWords {
         String manager = inm.isEmpty() ? ", no manager" : ", manager: " + view.nameOf(Uid.parseHex(inm));
         return who
                 + switch (kind) {
-                    case CRASHED -> ", dead: " + node.why();
+                    case CRASHED -> node.why().isEmpty() ? ", dead" : ", dead: " + node.why();
                     case OFF -> ", switched off";
                     case STARTING -> ", starting";
                     case UNKNOWN -> ", state unknown";
