@@ -12,6 +12,7 @@ import java.util.Set;
 import org.gavel.desktop.feed.NodeReport;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.wire.FailureCause;
 
 /**
  * What the members say of each other's end (protocol.md section 5). They know it long before this window misses a beat: it only hears a status
@@ -45,10 +46,12 @@ final class Verdicts {
         long atMs = Math.min(now, event.atMs());
         Map<Uid, Doubt> ofSubject = doubts.computeIfAbsent(event.subject(), uid -> new LinkedHashMap<>());
         boolean isEvidence = !moved.contains(event.subject().toString());
+        // An operator who forgets a dead node adds nothing to what is known about its failure.
+        boolean isForgotten = event.finding() != null && event.finding().cause() == FailureCause.FORGOTTEN;
         switch (event.type()) {
             case SUSPECTED -> ofSubject.put(event.node(), new Doubt(atMs, -1, false, false, false));
             case DEAD -> ofSubject.merge(event.node(), new Doubt(atMs, atMs, isEvidence && event.isProofOfEnd(), isEvidence && event.showsCrash(), event.isShutdownNotice()),
-                (before, dead) -> new Doubt(before.sinceMs, atMs, dead.proven, dead.crashed, dead.shutDown));
+                (before, dead) -> isForgotten && before.deadMs >= 0 ? before : new Doubt(before.sinceMs, atMs, dead.proven, dead.crashed, dead.shutDown));
             case CLEARED -> ofSubject.remove(event.node());
             default -> { }
         }
@@ -93,10 +96,12 @@ final class Verdicts {
         for (Map.Entry<Uid, Doubt> each : by.entrySet()) {
             Doubt doubt = each.getValue();
             boolean known = doubt.proven && !joining;
-            if (doubt.deadMs >= 0 && witnesses.contains(each.getKey()) && (overdue || known || report.heardMs() <= doubt.sinceMs)) {
+            // The node's own announcement still holds after the member that reported it has gone.
+            boolean announced = known && doubt.shutDown;
+            if (doubt.deadMs >= 0 && (announced || witnesses.contains(each.getKey())) && (overdue || known || report.heardMs() <= doubt.sinceMs)) {
                 gaveUp++;
                 proven |= known;
-                shutDown |= known && doubt.shutDown;
+                shutDown |= announced;
                 crashed |= doubt.crashed && !joining;
                 sinceMs = Math.min(sinceMs, doubt.deadMs);
             }

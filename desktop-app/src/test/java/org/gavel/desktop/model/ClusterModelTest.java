@@ -190,6 +190,34 @@ class ClusterModelTest {
         assertThat(Failure.of(node(2).why())).as("after the app has found the port closed").isEqualTo(Failure.SHUT_DOWN);
     }
 
+    @Test
+    void shouldRememberAShutdownAfterTheMemberThatReportedItHasGone() {
+        reportNode2(new Finding(FailureCause.SHUTDOWN, true, true));
+        feed.lose(Statuses.member(2, RING), "its port is gone");
+        feed.lose(Statuses.member(1, RING), "its port is gone");
+        assertThat(Failure.of(node(2).why())).isEqualTo(Failure.SHUT_DOWN);
+
+        feed.pass(100);
+        feed.say(Statuses.member(2, RING));
+        assertThat(node(2).health()).isEqualTo(NodeHealth.ALIVE);
+        feed.lose(Statuses.member(2, RING), "its port is gone");
+        assertThat(Failure.of(node(2).why())).as("the end of its next process").isEqualTo(Failure.CRASHED);
+    }
+
+    @Test
+    void shouldRememberAShutdownAfterTheNodeIsForgotten() {
+        reportNode2(new Finding(FailureCause.SHUTDOWN, true, true));
+        feed.lose(Statuses.member(2, RING), "its port is gone");
+        reportNode2(new Finding(FailureCause.FORGOTTEN, true, true));
+        assertThat(Failure.of(node(2).why())).isEqualTo(Failure.SHUT_DOWN);
+    }
+
+    private void reportNode2(Finding finding) {
+        feed.pass(100);
+        feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber is dead").with(finding));
+        view();
+    }
+
     /** It was started again before the others had found out that its former start has ended. */
     @Test
     void shouldNotTakeTheEndOfAFormerStartForThatOfTheNextOne() {
