@@ -46,12 +46,12 @@ final class Verdicts {
         long atMs = Math.min(now, event.atMs());
         Map<Uid, Doubt> ofSubject = doubts.computeIfAbsent(event.subject(), uid -> new LinkedHashMap<>());
         boolean isEvidence = !moved.contains(event.subject().toString());
-        // An operator who forgets a dead node adds nothing to what is known about its failure.
+        // A node that has shut down keeps that verdict when an operator forgets it.
         boolean isForgotten = event.finding() != null && event.finding().cause() == FailureCause.FORGOTTEN;
         switch (event.type()) {
             case SUSPECTED -> ofSubject.put(event.node(), new Doubt(atMs, -1, false, false, false));
             case DEAD -> ofSubject.merge(event.node(), new Doubt(atMs, atMs, isEvidence && event.isProofOfEnd(), isEvidence && event.showsCrash(), event.isShutdownNotice()),
-                (before, dead) -> isForgotten && before.deadMs >= 0 ? before : new Doubt(before.sinceMs, atMs, dead.proven, dead.crashed, dead.shutDown));
+                (before, dead) -> isForgotten && before.shutDown ? before : new Doubt(before.sinceMs, atMs, dead.proven, dead.crashed, dead.shutDown));
             case CLEARED -> ofSubject.remove(event.node());
             default -> { }
         }

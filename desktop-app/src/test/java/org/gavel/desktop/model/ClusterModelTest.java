@@ -212,6 +212,16 @@ class ClusterModelTest {
         assertThat(Failure.of(node(2).why())).isEqualTo(Failure.SHUT_DOWN);
     }
 
+    @Test
+    void shouldShowAForgottenNodeIfASeekAlsoDeliversAnOutdatedVerdict() {
+        feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber is dead")
+            .with(new Finding(FailureCause.HEARTBEATS_MISSED, false, false)));
+        feed.pass(100);
+        allSpeak();
+        reportNode2(new Finding(FailureCause.FORGOTTEN, true, true));
+        assertThat(node(2).health()).isEqualTo(NodeHealth.DEAD);
+    }
+
     private void reportNode2(Finding finding) {
         feed.pass(100);
         feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber is dead").with(finding));
