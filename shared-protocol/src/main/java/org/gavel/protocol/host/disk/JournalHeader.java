@@ -47,9 +47,10 @@ record JournalHeader(int format, long store, int checksum) {
      *       single auctions
      *   <li>Whether a correction is a second chance, lots with an incomplete count of bids, and the refusal code
      *       {@code limit_reached}
+     *   <li>Revoked tokens of phones, and single auctions that are paused
      * </ol>
      */
-    static final int FORMAT = 20;
+    static final int FORMAT = 21;
 
     private static final int FIRST_REUSABLE_FORMAT = 15;
     private static final long MAGIC = 0x676176656C6C6F67L;
