@@ -127,6 +127,9 @@ public final class Countdown {
 
     /** Returns whether the auction's time is paused, as far as the view shows. */
     public static boolean standsStill(AuctionInfo info, ClusterView view) {
+        if (info.status() == AuctionStatus.BREAK) {
+            return true;
+        }
         if (view.accounts()
                 .auction(info)
                 .filter(account -> account.isCounted() && account.state() != GroupState.SERVING)

@@ -119,6 +119,7 @@ public final class Ids {
         public static final String AMOUNT = "bid-amount";
         public static final String BID = "bid-button";
         public static final String END = "end-auction";
+        public static final String RESUME = "resume-auction";
         public static final String END_QUESTION = "end-question";
         public static final String START_ROOM = "start-room";
         public static final String RELEASE = "release";

@@ -26,8 +26,12 @@ public record StandingBids(List<Bid> bids, List<String> unread) {
     /** The clause to show if the lookup fails. */
     public static final String UNKNOWN = "placed bids stand, but the guest's lots could not be looked up";
 
-    private static final Set<AuctionStatus> UNDER_WAY =
-            Set.of(AuctionStatus.PENDING, AuctionStatus.ELECTING, AuctionStatus.RUNNING, AuctionStatus.PAUSED);
+    private static final Set<AuctionStatus> UNDER_WAY = Set.of(
+            AuctionStatus.PENDING,
+            AuctionStatus.ELECTING,
+            AuctionStatus.RUNNING,
+            AuctionStatus.BREAK,
+            AuctionStatus.PAUSED);
     private static final StandingBids NONE = new StandingBids(List.of(), List.of());
 
     /** Says what the guest's bid has done to a lot. */
@@ -99,7 +103,7 @@ public record StandingBids(List<Bid> bids, List<String> unread) {
         String id = auction.auctionId();
         StandingBids unknown = new StandingBids(List.of(), List.of(id));
         // An auction is listed as pending for up to a heartbeat after it has opened.
-        if (auction.status() != AuctionStatus.RUNNING && auction.status() != AuctionStatus.PENDING) {
+        if (!auction.status().isServed() && auction.status() != AuctionStatus.PENDING) {
             return CompletableFuture.completedFuture(unknown);
         }
         if (!auction.isSale()) {

@@ -26,12 +26,10 @@ public final class BackupRestorer {
     }
 
     /**
-     * Restores an event, and returns once it runs in the background. If it cannot start, it can be resumed later.
-     *
-     * @param paused whether the open sales wait in a break
+     * Restores an event, and returns once it runs in the background. If it cannot start, it can be resumed later. What
+     * was open waits in a break, because no guest is connected yet.
      */
-    public static RestoredBackup restore(
-            Events events, Path file, Phrase passphrase, EventNetwork network, boolean paused)
+    public static RestoredBackup restore(Events events, Path file, Phrase passphrase, EventNetwork network)
             throws InterruptedException {
         EventFolder folder;
         RestoredBackup restored;
@@ -39,9 +37,7 @@ public final class BackupRestorer {
             BackupReader.Contents contents = backup.readEvent(passphrase);
             requireNoneRunning(events.saved(), events.search(network), contents);
             LocalChecks.requireRoomAndPort(events.saved().folder(contents.name()), network);
-            if (paused) {
-                contents.event().pauseSales();
-            }
+            contents.event().pauseSales();
             folder = store(events.saved(), backup::readPicture, contents, passphrase, network);
             restored = new RestoredBackup(
                     folder.name(), backup.savedAt(), contents.event().openSales());

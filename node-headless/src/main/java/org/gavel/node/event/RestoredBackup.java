@@ -5,6 +5,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.gavel.node.server.recovery.RestorableEvent;
 import org.gavel.protocol.text.PlainText;
@@ -24,14 +25,11 @@ public record RestoredBackup(String name, Instant savedAt, List<RestorableEvent.
                 + " much higher numbers, so that none is used twice. Save a new backup now.";
     }
 
-    /** Says whether a sale's clock is running. */
-    public static String sentence(RestorableEvent.OpenSale sale) {
-        return "'" + PlainText.line(sale.title())
-                + (sale.paused() ? "' is in a break." : "' is open, and its time is running.");
-    }
-
-    /** Describes each open sale, and adds the advice to those that are in a break. */
-    public Stream<String> saleSentences(String advice) {
-        return openSales.stream().map(sale -> sentence(sale) + (sale.paused() ? " " + advice : ""));
+    /** Says of each sale and single auction that is in a break how to resume it. */
+    public Stream<String> saleSentences(Function<RestorableEvent.OpenSale, String> advice) {
+        return openSales.stream()
+                .filter(RestorableEvent.OpenSale::paused)
+                .map(sale -> "'" + PlainText.line(sale.title()) + "' is in a break. Once the guests are connected, "
+                        + advice.apply(sale));
     }
 }

@@ -28,12 +28,15 @@ import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.AuctionClient;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bill;
@@ -364,6 +367,37 @@ class EventBackupTest {
         accept(desk, sale, SaleWord.resume());
         SaleInfo resumed = desk.sale(sale).join();
         assertThat(resumed.leftMs(resumed.lot(CLOCK))).isBetween(110_000L, 120_000L);
+    }
+
+    @Test
+    void shouldHoldASingleAuctionUntilItIsResumed() throws MalformedException {
+        event = new SimulatedEvent(1);
+        Laptop home = event.add();
+        String auction =
+                home.client("Robin").start(StartRequest.of("lamp", 120_000)).join().auctionId();
+        assertThat(home.client("Ada").bid(auction, 200_00, "").join().accepted()).isTrue();
+        RestorableEvent backup = saved(home);
+
+        backup.pauseSales();
+        Laptop spare = restore(backup, 1, ComputerRole.CREATING);
+        event.world.run(300_000);
+        spare.switchOff();
+        spare.switchOn();
+        event.world.run(300_000);
+
+        AuctionHouse desk = spare.client("Kim");
+        AuctionInfo waiting = desk.list().join().auctions().get(0);
+        assertThat(waiting.status()).isEqualTo(AuctionStatus.BREAK);
+        assertThat(waiting.endsInMs()).isBetween(110_000L, 120_000L);
+        assertThat(desk.bid(auction, 300_00, "").join().reason()).contains("paused");
+        accept(desk, auction, SaleWord.resume());
+        assertThat(desk.say(auction, SaleWord.resume()).join().accepted()).isFalse();
+        event.world.run(100_000);
+        assertThat(desk.bid(auction, 300_00, "").join().accepted()).isTrue();
+        event.world.run(30_000);
+        AuctionInfo ended = desk.status().join().auctions().get(0);
+        assertThat(ended.status()).isEqualTo(AuctionStatus.FINISHED);
+        assertThat(ended.leader()).isEqualTo("Kim");
     }
 
     @Test

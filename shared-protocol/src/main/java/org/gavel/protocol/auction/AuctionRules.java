@@ -19,6 +19,9 @@ final class AuctionRules {
         if (closed.isPresent()) {
             return closed;
         }
+        if (auction.isInBreak()) {
+            return reject(ReasonCode.SALE_PAUSED);
+        }
         return client.equals(auction.terms().seller()) ? reject(ReasonCode.OWN_ITEM) : Optional.empty();
     }
 
@@ -58,7 +61,7 @@ final class AuctionRules {
             case RUNNING ->
                 auction.isBought()
                         ? reject(ReasonCode.BOUGHT, standing.priceCents())
-                        : checkTime(standing.endsAtMs(), timeMs);
+                        : checkTime(standing.endsAtMs(), auction.clockMs(timeMs));
         };
     }
 

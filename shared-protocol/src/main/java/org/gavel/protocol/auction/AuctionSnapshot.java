@@ -22,16 +22,17 @@ import org.gavel.protocol.wire.MalformedException;
  * @param sale         its lots, if it sells many; else null
  * @param highBid      the high bidder's maximum, and how the highest bid came about, in an auction of one item
  * @param guests       what is remembered of the guests whose bids were relayed
+ * @param pausedAtMs   the auction time at which an auction of one item went into a break, or -1
  */
 public record AuctionSnapshot(AuctionTerms terms, AuctionPhase phase, Standing standing, CommandId leadingBid, long timeMs, boolean sold,
-                              Reason reason, List<Participant> participants, SaleSnapshot sale, HighBid highBid, List<GuestMemory> guests) {
+                              Reason reason, List<Participant> participants, SaleSnapshot sale, HighBid highBid, List<GuestMemory> guests, long pausedAtMs) {
     /** The name of the field that holds {@link #guests}. */
     public static final String GUESTS_FIELD = "relayed";
 
     /** Creates a snapshot whose highest bid, if any, is a plain one. */
     public AuctionSnapshot(AuctionTerms terms, AuctionPhase phase, Standing standing, CommandId leadingBid, long timeMs, boolean sold,
                            Reason reason, List<Participant> participants, SaleSnapshot sale) {
-        this(terms, phase, standing, leadingBid, timeMs, sold, reason, participants, sale, HighBid.PLAIN, List.of());
+        this(terms, phase, standing, leadingBid, timeMs, sold, reason, participants, sale, HighBid.PLAIN, List.of(), -1);
     }
 
     /** Who has bid or was handed a paddle, and what became of the lots: enough for results and bills. */
@@ -53,7 +54,7 @@ public record AuctionSnapshot(AuctionTerms terms, AuctionPhase phase, Standing s
             Outcome.LEADER_SEQUENCE, led ? leadingBid.sequence() : null, "timeMs", timeMs, "sold", sold, Reason.TEXT_FIELD, reason.text());
         return JsonFields.bytes(Json.add(reason.addTo(highBid.addTo(json)),
             "participants", Json.array(participants, AuctionSnapshot::toJson), "sale", sale == null ? null : sale.toJson(),
-            GUESTS_FIELD, guests.isEmpty() ? null : GuestMemoryCodec.encode(guests)));
+            GUESTS_FIELD, guests.isEmpty() ? null : GuestMemoryCodec.encode(guests), "pausedAtMs", pausedAtMs < 0 ? null : pausedAtMs));
     }
 
     private static JsonObject toJson(Participant one) {
@@ -77,7 +78,7 @@ public record AuctionSnapshot(AuctionTerms terms, AuctionPhase phase, Standing s
         return new AuctionSnapshot(terms, in.word("state", AuctionPhase.class), standing, leadingBid(in, standing), in.number("timeMs"),
                 in.flagOr("sold", false), Reason.fromJson(in), participants,
                 in.has("sale") ? SaleSnapshot.fromJson(in.object("sale", "the sale")) : null, HighBid.fromJson(in),
-                in.has(GUESTS_FIELD) ? GuestMemoryCodec.decode(in.text(GUESTS_FIELD, json.length)) : List.of());
+                in.has(GUESTS_FIELD) ? GuestMemoryCodec.decode(in.text(GUESTS_FIELD, json.length)) : List.of(), in.numberOr("pausedAtMs", -1L));
     }
 
     private static CommandId leadingBid(JsonFields in, Standing standing) throws MalformedException {

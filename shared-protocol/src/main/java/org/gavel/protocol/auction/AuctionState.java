@@ -30,6 +30,8 @@ public final class AuctionState {
     private CommandId leadingBid = CommandId.NONE;
     private HighBid highBid = HighBid.PLAIN;
     private long timeMs;
+    /** The auction time at which an auction of one item went into a break, or -1. A sale has a clock of its own. */
+    private long pausedAtMs = -1;
     private boolean sold;
     private Reason reason = Reason.NONE;
     /** Null in an auction of one item. */
@@ -134,6 +136,9 @@ public final class AuctionState {
                 return client.isNobody() ? amend(bytes, start) : foreign(command, client, ReasonCode.AUCTIONEER_ONLY);
             }
             default -> {
+                if (isInBreak() && !client.isNobody() && command.word().action() == SaleAction.RESUME) {
+                    return resume(client);
+                }
                 return sale == null || client.isNobody() ? outcome("unknown", Result.REJECTED, client, 0,
                         ReasonCode.UNKNOWN_COMMAND.with()) : say(id, command.word());
             }
@@ -325,10 +330,39 @@ public final class AuctionState {
         if (phase != AuctionPhase.RUNNING) {
             return notRunning("close");
         }
-        if (timeMs < standing.endsAtMs()) {
+        if (isInBreak() || timeMs < standing.endsAtMs()) {
             return outcome("close", Result.VOID, Uid.NOBODY, 0, ReasonCode.CLOSE_TOO_EARLY.with(timeMs, standing.endsAtMs()));
         }
         return finish();
+    }
+
+    /**
+     * Puts a running auction of one item into a break, in which its clock stops and nobody can bid. No command does this: a restore
+     * applies it to the state that begins the new log. An auction whose time is up is left to close.
+     */
+    public void beginBreak(long atMs) {
+        if (sale == null && !isInBreak() && AuctionRules.checkOpen(this, Math.max(timeMs, atMs)).isEmpty()) {
+            timeMs = Math.max(timeMs, atMs);
+            pausedAtMs = timeMs;
+        }
+    }
+
+    /** Anybody may end the break, because the seller's key may have been lost with the computer that the backup replaces. */
+    private Outcome resume(Uid client) {
+        long leftMs = Math.max(standing.endsAtMs() - pausedAtMs, Math.min(SaleClock.LEFT_MS_MIN, terms.durationMs()));
+        standing = standing.withEnd(timeMs + leftMs);
+        pausedAtMs = -1;
+        return outcome(SaleAction.RESUME.word(), Result.ACCEPTED, client, 0, Reason.NONE);
+    }
+
+    /** Returns true if this is an auction of one item in a break. */
+    public boolean isInBreak() {
+        return pausedAtMs >= 0;
+    }
+
+    /** Returns the time against which {@link Standing#endsAtMs} is measured. It stops during a single auction's break. */
+    public long clockMs(long auctionTimeMs) {
+        return isInBreak() ? pausedAtMs : auctionTimeMs;
     }
 
     private Outcome endEarly(Uid client) {
@@ -343,6 +377,7 @@ public final class AuctionState {
 
     private Outcome finish() {
         phase = AuctionPhase.CLOSED;
+        pausedAtMs = -1;
         highBid = highBid.withoutMaximum();
         sold = sale == null && AuctionRules.isSold(terms, standing);
         if (sale != null) {
@@ -397,6 +432,9 @@ public final class AuctionState {
 
     /** When the auctioneer has to say that it is time, in auction time: this auction ends then, or one of its lots does, or the next one comes. */
     public long dueAtMs() {
+        if (isInBreak()) {
+            return Long.MAX_VALUE;
+        }
         return sale == null ? standing.endsAtMs() : Math.min(standing.endsAtMs(), sale.dueAtMs());
     }
 
@@ -486,12 +524,12 @@ public final class AuctionState {
 
     /** Returns the time on the lots' clock, which stops while a sale is paused. */
     public long lotTimeMs(long auctionTimeMs) {
-        return sale == null ? auctionTimeMs : sale.lotTime(auctionTimeMs);
+        return sale == null ? clockMs(auctionTimeMs) : sale.lotTime(auctionTimeMs);
     }
 
     public AuctionSnapshot snapshot() {
         return new AuctionSnapshot(terms, phase, standing, leadingBid, timeMs, sold, reason, participants(), sale == null ? null : sale.snapshot(), highBid,
-                relayed.snapshot());
+                relayed.snapshot(), pausedAtMs);
     }
 
     /** Puts a snapshot's state in place of the present one. The history then has only the bids that the snapshot names. */
@@ -508,6 +546,7 @@ public final class AuctionState {
         leadingBid = snapshot.leadingBid();
         highBid = snapshot.highBid();
         timeMs = snapshot.timeMs();
+        pausedAtMs = snapshot.pausedAtMs();
         sold = snapshot.sold();
         reason = snapshot.reason();
         bidders.replaceAll(snapshot.participants());

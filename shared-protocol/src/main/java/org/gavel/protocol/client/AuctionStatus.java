@@ -9,6 +9,8 @@ public enum AuctionStatus implements Worded {
     /** It has no auctioneer at the moment. */
     ELECTING,
     RUNNING,
+    /** It is an auction of one item that was restored from a backup, and its clock waits until somebody resumes it. */
+    BREAK,
     /** Too few of its replicas are in reach. */
     PAUSED,
     /** Its auctioneer has closed it, and the manager has yet to store the result. */
@@ -23,6 +25,11 @@ public enum AuctionStatus implements Worded {
     /** Returns the status with this word, or {@link #UNKNOWN}. */
     public static AuctionStatus of(String word) {
         return Worded.findOr(AuctionStatus.class, word, UNKNOWN);
+    }
+
+    /** Returns true if an auctioneer orders the auction's commands. */
+    public boolean isServed() {
+        return this == RUNNING || this == BREAK;
     }
 
     /** Returns true if the auction has ended without a result. */

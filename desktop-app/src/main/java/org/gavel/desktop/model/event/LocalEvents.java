@@ -146,7 +146,7 @@ public final class LocalEvents implements EventAccess {
 
     @Override
     public Restored restore(Path file, Phrase passphrase, EventNetwork network) throws InterruptedException {
-        RestoredBackup backup = BackupRestorer.restore(events, file, passphrase, network, true);
+        RestoredBackup backup = BackupRestorer.restore(events, file, passphrase, network);
         return new Restored(find(backup.name()), backup);
     }
 

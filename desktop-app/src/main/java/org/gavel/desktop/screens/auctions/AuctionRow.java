@@ -27,7 +27,7 @@ public record AuctionRow(String auctionId, String title, State state, long price
                          boolean paused, boolean outOfReach, boolean belowReserve, Mine mine, String result, MoneyFormat money, boolean sale) {
     /** The state that the board shows. */
     public enum State {
-        PENDING, ELECTING, PREPARED, RUNNING, PAUSED, NO_QUORUM, UNKNOWN, CLOSED, FINISHED;
+        PENDING, ELECTING, PREPARED, RUNNING, BREAK, PAUSED, NO_QUORUM, UNKNOWN, CLOSED, FINISHED;
 
         /** Returns whether its nodes cannot order bids at present. */
         boolean isStalled() {

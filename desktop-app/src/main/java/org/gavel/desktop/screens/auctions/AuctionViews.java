@@ -148,6 +148,7 @@ final class AuctionViews {
     static BidStanding standing(BoardEntry entry, boolean readOnly, ClusterView view) {
         AuctionRow row = entry.row();
         boolean delayed = !row.isOver()
+                && row.state() != AuctionRow.State.BREAK
                 && (row.state() != AuctionRow.State.RUNNING
                         || row.outOfReach()
                         || !entry.notice().isEmpty());
@@ -186,6 +187,9 @@ final class AuctionViews {
         }
         if (entry.info().isSale()) {
             return "Open the sale to bid on its lots.";
+        }
+        if (entry.row().state() == AuctionRow.State.BREAK) {
+            return "The auction is in a break. Click Resume once the guests are connected.";
         }
         if (entry.sale().isClerk()) {
             return "You can't bid on your own item.";

@@ -35,6 +35,7 @@ final class Board extends HBox {
     private final Tooltip protocol = new Tooltip();
     private final ReleaseButton release;
     private final EndButton end;
+    private final ResumeButton resume;
     private final Button open = new Button("Open the sale");
     private final Button newAuction = new Button("New auction", new FontIcon(Feather.PLUS));
 
@@ -85,11 +86,12 @@ final class Board extends HBox {
         state.setId(Ids.Auctions.DETAIL_STATE);
         release = new ReleaseButton(desk);
         end = new EndButton(desk);
+        resume = new ResumeButton(desk);
         open.setId(Ids.Sale.OPEN);
         open.getStyleClass().add("accent");
         open.setMinWidth(USE_PREF_SIZE);
         open.setOnAction(event -> actions.openSale().run());
-        detail.addToFoot(state, release, end, end.menu(), open);
+        detail.addToFoot(state, release, resume, end, end.menu(), open);
     }
 
     /** Returns the area on which a lot list can be dropped. */
@@ -161,6 +163,7 @@ final class Board extends HBox {
         detail.showAuction(entry.sale(), AuctionViews.item(entry, photos), opens);
         Visibility.show(opens, open);
         release.show(row.isOver() || opens ? "" : row.auctionId());
+        resume.show(row);
         end.show(row, wasStartedHere || entry.sale().isClerk() || desk.feed().isOperator());
         state.setText(row.isOver() ? "ended" : row.state().word());
         Visibility.show(!opens && !row.isOver() && row.state() != AuctionRow.State.RUNNING, state);

@@ -72,7 +72,7 @@ final class BoardRows {
         Optional<GroupAccount> account = view.accounts().auction(info).filter(GroupAccount::isCounted);
         if (!over && account.isPresent() && info.status() != AuctionStatus.PENDING) {
             return switch (account.get().state()) {
-                case SERVING -> State.RUNNING;
+                case SERVING -> info.status() == AuctionStatus.BREAK ? State.BREAK : State.RUNNING;
                 case ELECTING -> State.ELECTING;
                 case PAUSED -> State.NO_QUORUM;
                 case UNKNOWN -> State.UNKNOWN;
@@ -88,6 +88,7 @@ final class BoardRows {
             case PENDING -> State.PENDING;
             case ELECTING, UNKNOWN -> State.ELECTING;
             case RUNNING -> State.RUNNING;
+            case BREAK -> State.BREAK;
             case PAUSED -> State.PAUSED;
             case CLOSED -> State.CLOSED;
             case FINISHED, CANCELLED, LAPSED -> State.FINISHED;

@@ -120,7 +120,9 @@ public final class BackupDialogs {
                 "The backup is open",
                 restored.backup().sentence(),
                 restored.backup()
-                        .saleSentences("Once the guests are connected, click Resume on the sale's Clerk tab."));
+                        .saleSentences(sale -> sale.isSale()
+                                ? "click Resume on the sale's Clerk tab."
+                                : "select it on Sales and click Resume."));
     }
 
     /** Unlike a notice, this stays until it has been read. */

@@ -103,7 +103,7 @@ final class PowerCut {
         return switch (info.status()) {
             case FINISHED -> Optional.of(new Outcome(count.keptIn(info), title + " has ended."));
             case CANCELLED -> Optional.of(new Outcome(count.keptIn(info), title + " was cancelled."));
-            case RUNNING ->
+            case RUNNING, BREAK ->
                 info.isReported()
                         ? Optional.of(new Outcome(count.keptIn(info), title + " resumed" + terms(info, view)))
                         : Optional.empty();

@@ -23,6 +23,7 @@ import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionRelay;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.EventKind;
@@ -152,6 +153,7 @@ public final class SaleModel {
                 && info != null
                 && info.seq() >= progress.lastSeq()
                 && report.endsInMs() > 0
+                && report.status() != AuctionStatus.BREAK
                 && currentLot().lot().bids() == report.bids();
         if (comparable && progress.endsAtMs() != Outcome.ABSENT) {
             arrivals.onClockRead(progress.endsAtMs() - report.endsInMs(), atMs);

@@ -10,22 +10,16 @@ import org.gavel.node.server.recovery.RestorableEvent;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Continues an event from a backup. */
 @Command(
         name = "restore",
         description = "Continues an event from a backup, under a new name, and starts this computer's node in the"
-                + " background. The event must not be running anywhere on the network.")
+                + " background. What was open waits in a break. The event must not be running anywhere on the network.")
 final class RestoreCommand extends EventCommand {
     @Parameters(paramLabel = "FILE", description = "a file that 'event backup' has saved")
     Path file;
-
-    @Option(
-            names = "--paused",
-            description = "put the open sales into a break, so that no lot closes before the guests are connected")
-    boolean paused;
 
     @Mixin
     PassphraseOption passphrase;
@@ -37,8 +31,7 @@ final class RestoreCommand extends EventCommand {
     void run(Events events) throws InterruptedException {
         EventNetwork network = where.network();
         BackupRestorer.check(file);
-        RestoredBackup backup =
-                BackupRestorer.restore(events, file, passphrase.read(context, "the backup"), network, paused);
+        RestoredBackup backup = BackupRestorer.restore(events, file, passphrase.read(context, "the backup"), network);
         EventFolder folder = events.saved().find(backup.name());
         printStarted(
                 folder,
@@ -52,16 +45,13 @@ final class RestoreCommand extends EventCommand {
                                 sale -> Json.object(
                                         "auctionId", sale.id(), "title", sale.title(), "paused", sale.paused()))),
                 backup.sentence());
-        backup.openSales().forEach(sale -> context.lines()
-                .err(RestoredBackup.sentence(sale) + (sale.isSale() ? advice(sale, backup.name()) : "")));
+        backup.saleSentences(sale -> advice(sale, backup.name())).forEach(context.lines()::err);
     }
 
     private static String advice(RestorableEvent.OpenSale sale, String event) {
-        String clerk =
-                "'gavel-node clerk " + sale.id() + (sale.paused() ? " resume" : " pause") + " --event " + event + "'";
-        return (sale.paused()
-                        ? " Once the guests are connected, run " + clerk + "."
-                        : " For a break, run " + clerk + ", or stop the event and restore it with --paused.")
-                + " If you are not its clerk yet, first run that command with 'desk' as its last word.";
+        return "run 'gavel-node clerk " + sale.id() + " resume --event " + event + "'."
+                + (sale.isSale()
+                        ? " If you are not its clerk yet, first run that command with 'desk' in place of 'resume'."
+                        : "");
     }
 }

@@ -137,7 +137,25 @@ public final class ClerkCommand extends BidderCommand {
                 .orElse("'status' may show why");
     }
 
+    /** An auction of one item has no clerk, but it is in a break after a restore. */
+    private boolean isSingleAuction(AuctionHouse house) {
+        return await(house.list()).auctions().stream()
+                .anyMatch(one -> one.auctionId().equals(sale) && !one.isSale() && !one.status().isOver());
+    }
+
+    private int resumeItem(AuctionHouse house) {
+        BidResult result = await(house.say(sale, SaleWord.resume()));
+        if (!result.accepted()) {
+            throw new RefusedException(sale + " is not in a break");
+        }
+        out(json() ? result.outcome().json() : sale + " takes bids again");
+        return ExitCode.DONE;
+    }
+
     private int runSale(AuctionHouse house) {
+        if (String.join(" ", arguments).strip().equalsIgnoreCase(SaleAction.RESUME.word()) && isSingleAuction(house)) {
+            return resumeItem(house);
+        }
         SaleInfo info = await(house.sale(sale));
         ledger = new ClerkLedger(house);
         if (!arguments.isEmpty()) {

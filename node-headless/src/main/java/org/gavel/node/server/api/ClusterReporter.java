@@ -154,9 +154,7 @@ final class ClusterReporter {
         Map<String, List<String>> acceptors = new LinkedHashMap<>();
         for (DirectoryEntry auction : current.ring().state().directory().auctionsRunning()) {
             Message.ActiveReport report = replicas.auctioneerReport(auction);
-            if (isServing(auction)
-                    && AuctionStatus.of(report.state()) == AuctionStatus.RUNNING
-                    && keepsQuorum(report)) {
+            if (isServing(auction) && AuctionStatus.of(report.state()).isServed() && keepsQuorum(report)) {
                 acceptors.put(
                         auction.auctionId(),
                         reachableAcceptors(report).stream()

@@ -14,6 +14,7 @@ import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.ClockStamp;
 import org.gavel.protocol.auction.Standing;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
@@ -229,7 +230,9 @@ public final class Auctioneer {
     private void setEndTimer() {
         if (isRunning()) {
             endTimerAtMs = state().dueAtMs();
-            timers.set(Timer.END, Math.max(0, endTimerAtMs - clock.nowMs()));
+            if (!state().isInBreak()) {
+                timers.set(Timer.END, Math.max(0, endTimerAtMs - clock.nowMs()));
+            }
         }
     }
 
@@ -532,7 +535,7 @@ public final class Auctioneer {
         if (!replica.isPaused()) {
             requestTurnedAwayCommands();
         }
-        sendReport(state().phase().word());
+        sendReport(reportedState());
         if (replica.isOver() && !directory.isSettled()) {
             results.sendIfDue();
         } else {
@@ -601,8 +604,12 @@ public final class Auctioneer {
 
     private void reportToManager() {
         if (serving) {
-            sendReport(state().phase().word());
+            sendReport(reportedState());
         }
+    }
+
+    private String reportedState() {
+        return state().isInBreak() ? AuctionStatus.BREAK.word() : state().phase().word();
     }
 
     /**
@@ -627,7 +634,7 @@ public final class Auctioneer {
                             standing.leader(),
                             standing.leaderName(),
                             standing.bids(),
-                            Math.max(0, standing.endsAtMs() - clock.nowMs()),
+                            Math.max(0, standing.endsAtMs() - state().clockMs(clock.nowMs())),
                             replica.isPaused() && !replica.isOver() ? "paused" : stateName,
                             reportedAcceptors,
                             state().isSale() ? state().terms().item().title() : "",
@@ -638,6 +645,6 @@ public final class Auctioneer {
     /** Returns the time left, or null if the auction has no closing time or is over. */
     public Long endsInMs() {
         long endsAtMs = state().standing().endsAtMs();
-        return endsAtMs <= 0 || replica.isOver() ? null : Math.max(0, endsAtMs - clock.nowMs());
+        return endsAtMs <= 0 || replica.isOver() ? null : Math.max(0, endsAtMs - state().clockMs(clock.nowMs()));
     }
 }

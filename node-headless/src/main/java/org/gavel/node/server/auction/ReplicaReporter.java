@@ -77,7 +77,8 @@ public final class ReplicaReporter {
         long endsAtMs = (isPaused && state.terms() != null ? replica.stateWithUncommitted() : state)
                 .standing()
                 .endsAtMs();
-        long timeMs = Math.max(replica.clock().nowMs(), replica.log().lastTimeMs());
+        long timeMs =
+                state.clockMs(Math.max(replica.clock().nowMs(), replica.log().lastTimeMs()));
         return new Message.CopyReport(
                 replica.auctionId(),
                 MonitorJson.write(group(isReachable)),

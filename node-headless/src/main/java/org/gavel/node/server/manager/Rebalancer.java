@@ -64,7 +64,7 @@ final class Rebalancer {
     private boolean isSteady(DirectoryEntry auction, Message.ActiveReport report) {
         List<NodeRef> members = auction.group().members();
         return auction.stage() == AuctionStage.RUNNING
-                && AuctionStatus.of(report.state()) == AuctionStatus.RUNNING
+                && AuctionStatus.of(report.state()).isServed()
                 && !idle.isUnderWay(auction.auctionId())
                 && members.size() == AuctionGroup.MEMBERS
                 && report.members().size() == AuctionGroup.MEMBERS

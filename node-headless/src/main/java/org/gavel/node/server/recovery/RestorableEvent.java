@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.function.ObjLongConsumer;
 import org.gavel.node.server.auction.GroupMembers;
 import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.server.context.StoredAuctions;
@@ -51,7 +52,7 @@ import org.gavel.protocol.wire.MalformedException;
  * protocol of its own.
  */
 public final class RestorableEvent {
-    /** A sale that has begun and is not over, or a single auction, which cannot have a break. */
+    /** A sale that has begun and is not over, or a running single auction. */
     public record OpenSale(String id, String title, boolean isSale, boolean paused) {}
 
     private final EventSnapshot snapshot;
@@ -109,23 +110,37 @@ public final class RestorableEvent {
         states.forEach((id, state) -> {
             SaleSnapshot sale = state.sale();
             if (state.phase() == AuctionPhase.RUNNING && state.terms() != null && (sale == null || sale.begun())) {
-                open.add(new OpenSale(
-                        id, state.terms().item().title(), sale != null, sale != null && sale.pausedAtMs() >= 0));
+                long pausedAtMs = sale == null ? state.pausedAtMs() : sale.pausedAtMs();
+                open.add(new OpenSale(id, state.terms().item().title(), sale != null, pausedAtMs >= 0));
             }
         });
         return open;
     }
 
-    /** Makes {@link #write} put the open sales into a break, as if their organisers had called one at the backup. */
+    /** Makes {@link #write} put the open sales and single auctions into a break that began at the backup. */
     public void pauseSales() {
-        openSales().stream().filter(OpenSale::isSale).forEach(sale -> applyAsOrganiser(sale.id(), SaleWord.pause()));
+        for (OpenSale open : openSales()) {
+            if (open.isSale()) {
+                applyAsOrganiser(open.id(), SaleWord.pause());
+            } else {
+                change(open.id(), AuctionState::beginBreak);
+            }
+        }
     }
 
     private void applyAsOrganiser(String id, SaleWord command) {
+        change(
+                id,
+                (state, timeMs) ->
+                        state.apply(timeMs, new CommandId(state.terms().seller(), 0, 0), command.toBytes()));
+    }
+
+    /** Changes an auction's state at the auction time of the backup. */
+    private void change(String id, ObjLongConsumer<AuctionState> action) {
         EventSnapshot.Auction auction = auctions.get(id);
         AuctionState state = new AuctionState();
         state.restore(states.get(id));
-        state.apply(auction.timeMs(), new CommandId(state.terms().seller(), 0, 0), command.toBytes());
+        action.accept(state, auction.timeMs());
         AuctionSnapshot changed = state.snapshot();
         states.put(id, changed);
         AuctionMachine machine = new AuctionMachine();

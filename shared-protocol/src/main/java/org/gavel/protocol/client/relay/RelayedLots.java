@@ -193,8 +193,11 @@ public final class RelayedLots {
         return state.timeMs();
     }
 
-    /** Returns the auction time at which a clerk paused the sale, or -1. */
+    /** Returns the auction time at which the sale or the single auction went into a break, or -1. */
     public long pausedAtMs() {
+        if (state.isInBreak()) {
+            return state.clockMs(state.timeMs());
+        }
         return sale == null ? -1 : sale.pausedAtMs();
     }
 
