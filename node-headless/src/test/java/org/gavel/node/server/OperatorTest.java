@@ -91,6 +91,24 @@ class OperatorTest {
                 .isTrue();
     }
 
+    @Test
+    void shouldNotLearnOperatorsFromAClient() {
+        configureNewHosts(List.of(), null);
+        world.startNodes(4);
+        assertThat(world.runUntil(world::isSettled, 30_000)).isTrue();
+        SimulatedClient organiser = client("anna", ANNA);
+        answer(organiser.client().status());
+
+        configureNewHosts(List.of(new Operator("bert", BERT.open())), BERT);
+        answer(world.newClient("bert").client().status());
+        world.run(5_000);
+
+        for (SimulatedNode node : world.nodes()) {
+            assertThat(answer(organiser.client().fault(node.name(), "pause", 1)).name())
+                    .isEqualTo(node.name());
+        }
+    }
+
     /** A node keeps the first operators that it learns of, so the 'operator' command asks to restart every node. */
     @Test
     void shouldObeyAnAddedOperatorOnlyAtNodesThatWereRestartedWithTheNewList() {

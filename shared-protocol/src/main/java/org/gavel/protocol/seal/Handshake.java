@@ -4,7 +4,7 @@ package org.gavel.protocol.seal;
  * The encrypted challenge and response that two peers exchange before they accept each other's datagrams. The challenge
  * is the handshake's own sequence number, which nobody could know in advance. A response therefore proves that its
  * sender is live, and gives its current clock reading. Text follows these fields: the {@link Operators} that the sender
- * knows, and the proof of its {@link IdentityKey}.
+ * enforces as a node, and the proof of its {@link IdentityKey}.
  *
  * @param challenges true if the sender challenges the receiver to prove that it is live
  * @param challenger the session whose challenge this answers, or null

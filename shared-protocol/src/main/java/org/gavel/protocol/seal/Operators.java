@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 
 /**
  * The users who may tell a secured cluster to kill, freeze or forget a node, or to abandon an auction. If there are
- * none, any member may. A host without configured operators learns them from the first peer that has some, and then
- * keeps them.
+ * none, any member may. Only nodes report their operators, so a client's own list binds nobody else. A host without
+ * configured operators learns them from the first node that has some, and then keeps them.
  */
 public final class Operators {
     /** An open cluster never has operators, because it cannot authenticate anyone. */
@@ -31,6 +31,7 @@ public final class Operators {
 
     private final IdentityKey own;
     private volatile List<Operator> known;
+    private volatile boolean ofNode;
 
     /**
      * Creates a host's list of operators.
@@ -82,9 +83,14 @@ public final class Operators {
         return known.stream().map(Operator::name).collect(Collectors.joining(" or "));
     }
 
-    /** Returns the list as it is sent in a handshake. */
+    /** Declares that a node enforces this list. Its host then reports the list to its peers. */
+    public void enforce() {
+        ofNode = true;
+    }
+
+    /** Returns the list as it is sent in a handshake. A client sends none. */
     String toHandshakeText() {
-        return known.stream().map(Operator::toString).collect(Collectors.joining("\n"));
+        return ofNode ? known.stream().map(Operator::toString).collect(Collectors.joining("\n")) : "";
     }
 
     /** Adopts a peer's list unless this host already has one. The peer must have completed the handshake. */

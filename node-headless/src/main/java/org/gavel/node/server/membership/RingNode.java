@@ -49,6 +49,7 @@ public final class RingNode<S extends RingMachine> {
      */
     public RingNode(NodeSettings settings, Host host, NodeControl control, Supplier<S> newState) {
         this.control = control;
+        host.operators().enforce();
         NodeRef self = new NodeRef(
                 settings.uid(), settings.incarnation(), host.address(), settings.name(), settings.process());
         HeartbeatSettings timeouts = settings.timeouts();
