@@ -49,7 +49,7 @@ class WindowSaleMeasurement {
     @Test
     void measure() throws IOException, InterruptedException {
         int port = NodeProcesses.freePort();
-        try (LocalNodes nodes = new LocalNodes(JvmLauncher.current(), CLUSTER, port, true, null);
+        try (LocalNodes nodes = LocalNodes.ofDemo(JvmLauncher.current(), CLUSTER, port);
                 GavelClient clerk = GavelClient.open(
                         BindAddress.resolve("loopback"),
                         port,

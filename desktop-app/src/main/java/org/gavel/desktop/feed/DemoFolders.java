@@ -5,10 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.gavel.protocol.identity.Uid;
 
-/**
- * The data folders of the nodes that the app starts. They share one parent folder, which is deleted when the app
- * closes.
- */
+/** The data folders of the demo's nodes. They share one parent folder, which is deleted when the app closes. */
 final class DemoFolders implements AutoCloseable {
     private static final String PREFIX = "gavel-nodes-";
 

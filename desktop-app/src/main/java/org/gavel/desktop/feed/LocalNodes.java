@@ -38,7 +38,8 @@ public final class LocalNodes implements AutoCloseable {
     private static final long READY_MS = 45_000;
 
     private final NodeProcesses processes;
-    private final DemoFolders folders = new DemoFolders(Path.of(System.getProperty("java.io.tmpdir")));
+    /** Is null unless this is the demo. The nodes of the user's own cluster use their default folders. */
+    private final DemoFolders folders;
     private final String cluster;
     private final int port;
     private final boolean loopback;
@@ -59,15 +60,25 @@ public final class LocalNodes implements AutoCloseable {
      * @param words    of a closed cluster; null: it is open
      */
     public LocalNodes(JvmLauncher launcher, String cluster, int port, boolean loopback, Phrase words) {
+        this(launcher, cluster, port, loopback, words, null);
+    }
+
+    private LocalNodes(JvmLauncher launcher, String cluster, int port, boolean loopback, Phrase words, DemoFolders folders) {
+        this.folders = folders;
         this.processes = new NodeProcesses(launcher, words);
         this.cluster = cluster;
         this.port = port;
         this.loopback = loopback;
     }
 
+    /** Returns the nodes of a demo, whose data is deleted when they are closed. */
+    public static LocalNodes ofDemo(JvmLauncher launcher, String cluster, int port) {
+        return new LocalNodes(launcher, cluster, port, true, null, new DemoFolders(Path.of(System.getProperty("java.io.tmpdir"))));
+    }
+
     public Optional<String> whyNoStart() {
         if (!loopback) {
-            return Optional.of("On a LAN, start nodes in a terminal. Run 'gavel-node node --bind lan' on each machine");
+            return Optional.of("On a LAN, start nodes in a terminal. Run 'gavel-node node --bind lan --allow-faults' on each machine of a lab");
         }
         synchronized (this) {
             long living = nodes.values().stream().filter(LocalNode::isAlive).count();
@@ -85,8 +96,14 @@ public final class LocalNodes implements AutoCloseable {
         }
     }
 
-    /** One more node, with a uid drawn at random and a name that goes with it; completes when it receives. */
+    /**
+     * Starts one more node, and completes when it is listening. Outside the demo, the node is one that {@code gavel-node node} would start: it resumes
+     * from the cluster's first free data folder, and has that folder's ID.
+     */
     public CompletableFuture<Uid> startNode() {
+        if (folders == null) {
+            return startNode(null, null);
+        }
         Uid uid = new Uid(random.nextLong() | 1);
         return startNode(uid, NodeNames.of(uid));
     }
@@ -96,13 +113,15 @@ public final class LocalNodes implements AutoCloseable {
         if (why.isPresent()) {
             return CompletableFuture.failedFuture(new NodeFailedException(why.get(), null));
         }
-        return start(new NodeLaunch(cluster, port, uid, name, JvmFlags.DEMO_NODE, options(uid))).thenApply(nothing -> uid);
+        return start(new NodeLaunch(cluster, port, uid, name, JvmFlags.DEMO_NODE, options(uid)));
     }
 
     private List<String> options(Uid uid) {
         List<String> options = new ArrayList<>(List.of("--allow-faults"));
-        options.addAll(folders.options(uid));
-        if (webNodes.contains(uid)) {
+        if (folders != null) {
+            options.addAll(folders.options(uid));
+        }
+        if (uid != null && webNodes.contains(uid)) {
             // The node takes any free port, also after a restart, when another program may have its former one.
             options.addAll(List.of("--web", "0"));
         }
@@ -155,7 +174,8 @@ public final class LocalNodes implements AutoCloseable {
             return CompletableFuture.failedFuture(new NodeFailedException(why.get(), null));
         }
         synchronized (this) {
-            return start(nodes.get(uid).launch());
+            NodeLaunch before = nodes.get(uid).launch();
+            return start(new NodeLaunch(cluster, port, uid, before.name(), before.jvmFlags(), before.options())).thenApply(same -> null);
         }
     }
 
@@ -180,13 +200,13 @@ public final class LocalNodes implements AutoCloseable {
         return node == null || !node.isAlive() ? OptionalLong.empty() : OptionalLong.of(node.pid());
     }
 
-    private CompletableFuture<Void> start(NodeLaunch launch) {
+    private CompletableFuture<Uid> start(NodeLaunch launch) {
         try {
             LocalNode started = processes.start(launch);
-            synchronized (this) {
-                nodes.put(launch.uid(), started);
+            if (launch.uid() != null) {
+                remember(launch.uid(), started);
             }
-            return CompletableFuture.runAsync(() -> awaitReady(started), waiting);
+            return CompletableFuture.supplyAsync(() -> remember(awaitReady(started), started), waiting);
         } catch (NodeFailedException e) {
             return CompletableFuture.failedFuture(e);
         } catch (RejectedExecutionException e) {
@@ -194,9 +214,14 @@ public final class LocalNodes implements AutoCloseable {
         }
     }
 
-    private static void awaitReady(LocalNode node) {
+    private synchronized Uid remember(Uid uid, LocalNode node) {
+        nodes.put(uid, node);
+        return uid;
+    }
+
+    private static Uid awaitReady(LocalNode node) {
         try {
-            node.awaitReady(READY_MS);
+            return node.awaitReady(READY_MS).uid();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CompletionException(e);
@@ -208,6 +233,8 @@ public final class LocalNodes implements AutoCloseable {
     public void close() {
         waiting.shutdownNow();
         processes.close();
-        folders.close();
+        if (folders != null) {
+            folders.close();
+        }
     }
 }

@@ -69,7 +69,7 @@ public final class LiveFeedSource implements FeedSource {
     public ClusterFeed demo(FeedSettings settings) {
         String cluster = settings.cluster().equals(FeedSettings.CLUSTER) ? DemoCluster.CLUSTER : settings.cluster();
         FeedSettings own = settings.withCluster(cluster).withWords(null).withBind("loopback").withPort(demoPort == null ? NodeProcesses.freePort() : demoPort);
-        LocalNodes nodes = new LocalNodes(launcher, own.cluster(), own.port(), true, null);
+        LocalNodes nodes = LocalNodes.ofDemo(launcher, own.cluster(), own.port());
         DemoCluster.plan(nodes);
         ClusterFeed feed = open(own, nodes);
         try {

@@ -131,7 +131,7 @@ class ClassroomMeasurement {
     }
 
     private LocalNodes localNodes() {
-        return new LocalNodes(JvmLauncher.current(), CLUSTER, port, true, null);
+        return LocalNodes.ofDemo(JvmLauncher.current(), CLUSTER, port);
     }
 
     private AuctionHouse house(int app) {

@@ -36,7 +36,7 @@ public final class LiveWindow implements AutoCloseable {
 
     private LiveWindow(AppHistory history) throws IOException {
         settings = new FeedSettings(CLUSTER, NodeProcesses.freePort(), "loopback", List.of(), BIDDER, "mika", null);
-        nodes = new LocalNodes(JvmLauncher.current(), CLUSTER, settings.port(), true, null);
+        nodes = LocalNodes.ofDemo(JvmLauncher.current(), CLUSTER, settings.port());
         feed = LiveFeed.open(settings, nodes, history);
         window = TestWindow.openInRealTime(feed, settings, TestWindow.preferences(), 1_200, 780);
     }

@@ -5,13 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** Reads this machine's name. {@code InetAddress.getLocalHost} would ask the DNS, which can take many seconds. */
-final class HostName {
+public final class HostName {
     private static final Path OF_LINUX = Path.of("/proc/sys/kernel/hostname");
 
     private HostName() {}
 
     /** Returns the name on Linux and Windows, and elsewhere that in {@code HOSTNAME}, or null. */
-    static String read() {
+    public static String read() {
         try {
             return Files.readString(OF_LINUX).strip();
         } catch (IOException e) {

@@ -20,7 +20,6 @@ import org.gavel.protocol.seal.Admission;
  *
  * @param name the node's name, or null to derive one from its ID
  * @param uid the requested node ID, or null to use the stored one or a random one
- * @param itemsFile the items to sell, or null for the samples
  * @param database the database that holds the items, or null for the built-in catalogue
  * @param web where the bidding page is served, or null for no page
  * @param parent a stream whose end stops the node, or null if no other program owns the node
@@ -29,7 +28,7 @@ public record NodeConfig(
         String cluster,
         String name,
         Uid uid,
-        Path itemsFile,
+        Items items,
         PostgresConnector database,
         Network network,
         Storage storage,
@@ -37,6 +36,14 @@ public record NodeConfig(
         Reporting reporting,
         Web web,
         InputStream parent) {
+
+    /**
+     * Says what a new cluster sells.
+     *
+     * @param file the list of items, or null for the samples
+     * @param unattended whether a supervisor or the system has started the node, so that nobody could act on a refusal
+     */
+    public record Items(Path file, boolean unattended) {}
 
     /**
      * Says where the node listens and whom it admits.

@@ -3,24 +3,18 @@ package org.gavel.node.runtime;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
-import org.gavel.node.catalogue.ItemCatalogue;
-import org.gavel.node.catalogue.ItemsFile;
-import org.gavel.node.catalogue.lots.LotsFileException;
 import org.gavel.node.catalogue.postgres.PostgresStore;
 import org.gavel.node.runtime.identity.NodeIdentity;
 import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.metrics.NodeMetrics;
 import org.gavel.node.runtime.storage.DataFolderException;
-import org.gavel.node.runtime.storage.FolderLocation;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
 import org.gavel.node.runtime.storage.NodeFolders;
 import org.gavel.node.runtime.warmup.WarmUp;
@@ -30,7 +24,6 @@ import org.gavel.node.server.context.NodeSettings;
 import org.gavel.node.server.context.PersistentState;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
-import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.host.disk.StoreReplacedException;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.host.udp.UdpHost;
@@ -58,6 +51,8 @@ public final class NodeProcess {
         STOPPED,
         /** The cluster did not admit the node. */
         REFUSED,
+        /** The cluster that the node has joined sells other items than it was given. */
+        OTHER_ITEMS,
         /** The data folder could not be written any more. */
         STORAGE_FAILED,
         /** An invariant was violated, or something else went wrong unexpectedly. */
@@ -98,7 +93,7 @@ public final class NodeProcess {
 
     private Exit openAndRun() {
         security.warnIfOpen(config.network().bind());
-        List<Item> items = readItems();
+        StartingItems items = StartingItems.read(config, output::onNotice);
         Uid randomUid = NodeIdentity.randomUid();
         long nowMs = System.currentTimeMillis();
         try (NodeDataDirectory directory = openDataFolder(randomUid, nowMs)) {
@@ -107,6 +102,7 @@ public final class NodeProcess {
             }
             dataFolder = directory.path();
             directory.notices().forEach(output::onNotice);
+            items.checkAgainst(dataFolder);
             return run(items, directory.identity(), directory);
         } catch (DataFolderException e) {
             throw new NodeStartException(e);
@@ -125,8 +121,7 @@ public final class NodeProcess {
         Computer.Platform platform = Computer.Platform.current();
         NodeFolders own = NodeFolders.ofPerson(storage.environment(), platform, SystemText.home());
         NodeFolders accounts = NodeFolders.ofPerson(storage.environment(), platform, SystemText.accountHome());
-        String machine = FolderLocation.machine(
-                own.orAccounts(accounts, FolderLocation.MACHINE_FILE).folder());
+        String machine = NodeFolders.machine(storage.environment(), platform, SystemText.home());
         NodeDataDirectory.Start start =
                 new NodeDataDirectory.Start(config.uid(), randomUid, nowMs, machine, storage.moved());
         if (storage.folder() != null) {
@@ -139,18 +134,11 @@ public final class NodeProcess {
                 ? start
                 : new NodeDataDirectory.Start(
                         config.uid(), NodeIdentity.randomUid(bind.ipv4(), number), nowMs, machine, storage.moved());
-        try {
-            return folders.open(config.cluster(), config.name(), storage.firstNumber(), numbered, output::onNotice);
-        } catch (NodeDataDirectory.RefusedException e) {
-            throw e;
-        } catch (DataFolderException e) {
-            output.onNotice(e.getMessage() + "; until then this node loses its state when it exits");
-            return null;
-        }
+        return folders.open(config.cluster(), config.name(), storage.firstNumber(), numbered, output::onNotice);
     }
 
     /** The directory is null if the node stores nothing. */
-    private Exit run(List<Item> items, NodeIdentity identity, NodeDataDirectory directory) {
+    private Exit run(StartingItems items, NodeIdentity identity, NodeDataDirectory directory) {
         if (warmsUpFirst) {
             WarmUp.playNow(); // The port is still closed, so peers do not wait for this node meanwhile.
         }
@@ -161,8 +149,9 @@ public final class NodeProcess {
             long incarnation = PersistentState.incarnation(host.store(), identity.incarnation());
             NodeSettings settings =
                     config.settings(identity.uid(), incarnation, host.process().at(identity.folderId()));
-            Control control = new Control(host, metrics, web);
-            ServerNode node = new ServerNode(settings, host, items, control, database);
+            boolean resumes = new PersistentState(host.store()).ring().isPresent();
+            Control control = new Control(host, metrics, web, items);
+            ServerNode node = new ServerNode(settings, host, items.list(), control, database);
             if (metrics != null) {
                 metrics.start(host, node, settings.cluster(), config.reporting().version());
             }
@@ -177,13 +166,13 @@ public final class NodeProcess {
             output.onReady(identity.uid(), host.address());
             host.execute(() -> watchSending(host, false));
             if (config.reporting().status()) {
-                reportStart(settings.name(), host.address(), metrics);
+                reportStart(settings.name(), host.address(), metrics, resumes);
             }
             if (web != null) {
                 web.start(identity.uid(), dataFolder);
             }
-            awaitStop(host, node, items);
-            if (exit == Exit.STOPPED) {
+            awaitStop(host, node);
+            if (exit == Exit.STOPPED || exit == Exit.OTHER_ITEMS) {
                 shutDownGracefully(host, node);
             }
             return exit;
@@ -201,8 +190,12 @@ public final class NodeProcess {
         host.schedule(STATUS_PERIOD_MS, () -> watchSending(host, cannotSend));
     }
 
-    private void reportStart(String name, Address address, NodeMetrics metrics) {
-        if (dataFolder != null) {
+    private void reportStart(String name, Address address, NodeMetrics metrics, boolean resumes) {
+        if (resumes) {
+            output.onNotice("this node resumes its earlier auctions from " + SystemText.name(dataFolder)
+                    + "; to start afresh, stop all nodes and give them "
+                    + (config.storage().folder() == null ? "a new --cluster name" : "new --data folders"));
+        } else if (dataFolder != null) {
             output.onNotice("this node stores its state in " + SystemText.name(dataFolder)
                     + " and resumes from there after a restart; --no-data stores nothing");
         }
@@ -212,28 +205,15 @@ public final class NodeProcess {
     }
 
     /** Reports the status from this thread and not from the host's, because a terminal may block for hours. */
-    private void awaitStop(UdpHost host, ServerNode node, List<Item> items) throws InterruptedException {
+    private void awaitStop(UdpHost host, ServerNode node) throws InterruptedException {
         Queue<String> lines = new ConcurrentLinkedQueue<>();
-        AtomicReference<List<Item>> ringItems = new AtomicReference<>(List.of());
-        boolean reportsStatus = config.reporting().status();
-        boolean awaitsItems = config.itemsFile() != null;
-        while (awaitsItems || reportsStatus) {
-            boolean readsItems = awaitsItems;
-            host.execute(() -> {
-                if (reportsStatus) {
-                    collectStatus(host, node, lines);
-                }
-                ringItems.set(readsItems ? node.ringItems() : List.of());
-            });
+        while (config.reporting().status()) {
+            host.execute(() -> collectStatus(host, node, lines));
             if (stopped.await(STATUS_PERIOD_MS, TimeUnit.MILLISECONDS)) {
                 return;
             }
             for (String line = lines.poll(); line != null; line = lines.poll()) {
                 output.onNotice(line);
-            }
-            if (!ringItems.get().isEmpty()) {
-                NodeStatusPrinter.itemsLeftOut(items, ringItems.get()).ifPresent(output::onNotice);
-                awaitsItems = false;
             }
         }
         stopped.await();
@@ -244,16 +224,6 @@ public final class NodeProcess {
         lines.addAll(status.elections(host.wallClockMs()));
         status.line(node.summary()).ifPresent(lines::add);
         lines.addAll(status.catalogue(node.catalogueMismatch().orElse("")));
-    }
-
-    private List<Item> readItems() {
-        try {
-            return config.itemsFile() == null
-                    ? ItemCatalogue.samples().items()
-                    : ItemsFile.read(config.itemsFile()).items();
-        } catch (LotsFileException e) {
-            throw new NodeStartException(e);
-        }
     }
 
     private UdpHost openHost(NodeDataDirectory directory) {
@@ -370,10 +340,12 @@ public final class NodeProcess {
         /** Is null if no page is served. */
         private final WebServerLink web;
 
+        private final StartingItems items;
         private ServerNode node;
         private boolean warmUpStarted;
 
-        Control(UdpHost host, NodeMetrics metrics, WebServerLink web) {
+        Control(UdpHost host, NodeMetrics metrics, WebServerLink web, StartingItems items) {
+            this.items = items;
             this.host = host;
             this.metrics = metrics;
             this.web = web;
@@ -388,6 +360,12 @@ public final class NodeProcess {
         public void onRingChanged() {
             if (web != null) {
                 web.onRingChanged();
+            }
+            if (items.areChosen()
+                    && !node.ringState()
+                            .map(ring -> items.mayServe(ring, host.store()))
+                            .orElse(true)) {
+                stop(Exit.OTHER_ITEMS);
             }
         }
 

@@ -7,4 +7,8 @@ public final class NodeStartException extends RuntimeException {
     NodeStartException(Exception cause) {
         super(cause.getMessage(), cause);
     }
+
+    NodeStartException(String message) {
+        super(message);
+    }
 }

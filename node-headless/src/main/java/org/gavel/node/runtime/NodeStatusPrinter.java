@@ -1,12 +1,9 @@
 package org.gavel.node.runtime;
 
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.gavel.node.server.context.NodeSummary;
-import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.explain.NodeNameIndex;
@@ -127,24 +124,5 @@ final class NodeStatusPrinter {
 
     private static String manager(NodeSummary now) {
         return now.manager().isEmpty() || role(now).equals("this node is the manager") ? "" : managerIs(now.manager());
-    }
-
-    /**
-     * Returns a warning if this node was given items that its ring does not sell. A ring sells the items of its first
-     * manager.
-     *
-     * @param own the items given to this node
-     * @param ring the items that the ring sells
-     */
-    static Optional<String> itemsLeftOut(List<Item> own, List<Item> ring) {
-        Set<Item> sold = new HashSet<>(ring);
-        List<String> leftOut =
-                own.stream().filter(item -> !sold.contains(item)).map(Item::id).toList();
-        return leftOut.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        leftOut.size() + " of your " + own.size() + " --items cannot be bought here ("
-                                + NodeSummary.joinNames(leftOut)
-                                + "), because a cluster sells the items that its first node was given; for a separate sale, give all nodes another --cluster");
     }
 }

@@ -24,7 +24,6 @@ import org.gavel.node.server.recovery.Continuations;
 import org.gavel.node.server.recovery.OwnCopy;
 import org.gavel.node.server.replication.CommandMeter;
 import org.gavel.node.server.state.RingState;
-import org.gavel.node.server.state.items.CatalogueItem;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.heartbeat.FailureDetector;
@@ -132,13 +131,11 @@ public final class ServerNode {
         auctions.all().forEach(auction -> names.learnAuction(auction.number(), auction.auctionId()));
     }
 
-    /** Returns the ring's catalogue, including sold items, or an empty list while it is unknown. */
-    public List<Item> ringItems() {
-        return summary().members().isEmpty()
-                ? List.of()
-                : participant.ring().state().items().all().stream()
-                        .map(CatalogueItem::item)
-                        .toList();
+    /** Returns the ring's state, which callers must not change, once this node is a member. */
+    public Optional<RingState> ringState() {
+        return participant.membership().phase() == Membership.Phase.MEMBER
+                ? Optional.of(participant.ring().state())
+                : Optional.empty();
     }
 
     /** Returns a warning if this node has joined a cluster that does not match its {@code --catalogue}. */
@@ -271,9 +268,7 @@ public final class ServerNode {
 
         @Override
         public RingState ringState() {
-            return participant.membership().phase() == Membership.Phase.MEMBER
-                    ? participant.ring().state()
-                    : null;
+            return ServerNode.this.ringState().orElse(null);
         }
 
         @Override

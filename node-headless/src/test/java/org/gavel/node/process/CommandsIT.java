@@ -132,13 +132,12 @@ class CommandsIT {
 
     @Tag("ci")
     @Test
-    void shouldSayThatItsItemsAreNotForSaleInTheRingThatItJoins() throws Exception {
+    void shouldExitIfItsItemsAreNotForSaleInTheRingThatItJoins() throws Exception {
         Path file = Files.writeString(home.resolve("cakes.json"), "[{\"id\":\"cake\",\"title\":\"Cake\",\"startPriceCents\":500,\"incrementCents\":100}]");
         LocalNode node = cluster.startOne(List.of("--items", file.toString()));
 
-        assertThat(cluster.watched().await(c -> node.errorTail().contains("cannot be bought here (cake)"), ProcessCluster.PATIENCE_MS)).as(node.errorTail()).isTrue();
-        node.terminate();
-        assertThat(node.awaitEnd(ProcessCluster.PATIENCE_MS)).isTrue();
+        assertThat(node.awaitEnd(ProcessCluster.PATIENCE_MS)).as(node.errorTail()).isTrue();
+        assertThat(cluster.watched().await(c -> node.errorTail().contains("--items only fills a new cluster"), ProcessCluster.PATIENCE_MS)).as(node.errorTail()).isTrue();
     }
 
     @Tag("ci")

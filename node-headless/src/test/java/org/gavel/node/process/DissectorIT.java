@@ -37,7 +37,10 @@ class DissectorIT {
             Eventually.USUALLY.holds("the capture begins", () -> Files.exists(Path.of(capture)));
             List<Process> nodes = new ArrayList<>();
             for (int node = 1; node <= 3; node++) {
-                nodes.add(lan.start(1, List.of(), "node --bind lan --no-data --uid 0x" + node + "00000000000000" + node)
+                nodes.add(lan.start(
+                                1,
+                                List.of(),
+                                "node --bind lan --open --no-data --uid 0x" + node + "00000000000000" + node)
                         .process());
             }
             desks.await(2, "status --bind lan", " 1000 ", " 2000 ", " 3000 ");

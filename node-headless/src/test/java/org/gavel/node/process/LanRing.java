@@ -91,7 +91,7 @@ final class LanRing {
     void startNode(int machine) throws IOException, InterruptedException {
         String options =
                 " --machines " + size + " --uid " + (id(machine) << 55) + " --data " + home.resolve("d" + machine);
-        newest = run(machine, "node --verbose" + options);
+        newest = run(machine, "node --verbose --allow-faults" + options);
         log.follow(machine, newest.err());
         lan.awaitOutput(newest, "ready uid=");
         running.put(machine, newest.process().children().findFirst().orElseThrow());

@@ -47,13 +47,13 @@ class LaptopNetworksIT {
     void shouldUseTheCableThatAnswersAndReturnToItAfterALossOfItsLink() throws Exception {
         lan.machine(2, "10.77.0.2");
         lan.wifi(2);
-        lan.start(1, List.of(), "node --bind lan --no-data");
+        lan.start(1, List.of(), "node --bind lan --open --no-data");
         lan.awaitRing(1, 1, "--bind lan");
 
         // The command listens only briefly, and lists the nodes that have answered by then.
         lan.awaitAnswer(2, "clusters --bind lan", out -> out.contains("gavel"));
         assertThat(succeed(2, "status --bind lan")).contains("10.77.0.1");
-        VirtualLan.Running node = lan.start(2, List.of(), "node --bind lan --no-data");
+        VirtualLan.Running node = lan.start(2, List.of(), "node --bind lan --open --no-data");
         lan.awaitOutput(node, "address=10.77.0.2:");
         lan.awaitRing(1, 2, "--bind lan");
 
@@ -90,7 +90,7 @@ class LaptopNetworksIT {
         lan.ip(1, "addr flush dev eth0");
         lan.ip(1, "addr add 192.0.0.2/32 dev eth0");
 
-        for (String line : List.of("node --bind lan --no-data", "status --bind eth0", "event join Fair")) {
+        for (String line : List.of("node --bind lan --open --no-data", "status --bind eth0", "event join Fair")) {
             ProcessCluster.Ended ended = lan.run(1, line);
             assertThat(ended.exitCode()).isNotZero();
             assertThat(ended.err()).contains("eth0 (192.0.0.2) offers only IPv6", "use a network with IPv4");
@@ -107,7 +107,7 @@ class LaptopNetworksIT {
 
         assertThat(lan.run(1, "event join Fair").err()).contains("not connected to a network");
 
-        VirtualLan.Running node = lan.start(1, List.of(), "node --bind lan --no-data");
+        VirtualLan.Running node = lan.start(1, List.of(), "node --bind lan --open --no-data");
         lan.awaitOutput(node, "address=169.254.7.1:");
         lan.wifi(1);
         lan.awaitOutput(node, "to 10.88.0.1 (wlan0)");
@@ -135,7 +135,7 @@ class LaptopNetworksIT {
         lan.rules(1, NOTHING_LEAVES);
 
         assertThat(lan.run(1, "status --bind lan --timeout 1s").err()).contains("cannot send to the network");
-        VirtualLan.Running node = lan.start(1, List.of(), "node --bind lan --no-data");
+        VirtualLan.Running node = lan.start(1, List.of(), "node --bind lan --open --no-data");
         lan.awaitOutput(node, "cannot send to the network");
         lan.noFirewall(1);
         lan.awaitOutput(node, "can send to the network again");

@@ -19,7 +19,10 @@ class MovedLabIT {
 
     private void start(Desks desks, int node, String folder, String options) throws IOException {
         desks.lan()
-                .start(node, List.of(), "node --bind lan --founders 3 --data " + home.resolve(folder + node) + options);
+                .start(
+                        node,
+                        List.of(),
+                        "node --bind lan --open --founders 3 --data " + home.resolve(folder + node) + options);
     }
 
     @Test

@@ -54,7 +54,7 @@ class NetworksIT {
                         .contains("WSL 2", "Java for Windows")
                         .doesNotContain("firewall");
             }
-            VirtualLan.Running node = lan.start(1, wsl, "node --bind lan --no-data --cluster other");
+            VirtualLan.Running node = lan.start(1, wsl, "node --bind lan --open --no-data --cluster other");
             Eventually.USUALLY.holds("the node warns", () -> node.output().contains("WSL 2"));
             assertThat(lan.start(1, wsl, "status --timeout 1s").ended().err()).doesNotContain("WSL");
 
@@ -83,10 +83,10 @@ class NetworksIT {
             lan.ip(1, "link set wlan0 up");
             lan.ip(1, "link set air up");
             List<VirtualLan.Running> nodes = List.of(
-                    lan.start(1, List.of(), "node --bind lan"),
-                    lan.start(1, List.of(), "node --bind lan"),
-                    lan.start(1, List.of(), "node --bind lan"),
-                    lan.start(1, List.of(), "node --bind lan"));
+                    lan.start(1, List.of(), "node --bind lan --open"),
+                    lan.start(1, List.of(), "node --bind lan --open"),
+                    lan.start(1, List.of(), "node --bind lan --open"),
+                    lan.start(1, List.of(), "node --bind lan --open"));
             for (VirtualLan.Running node : nodes) {
                 lan.awaitOutput(node, "address=10.77.0.1:454");
                 assertThat(node.output())
@@ -95,7 +95,7 @@ class NetworksIT {
                         .doesNotContain("docker0");
             }
             // This process binds last, so it alone receives the unicasts sent to this machine's shared discovery port.
-            lan.awaitOutput(lan.start(1, List.of(), "node --bind lan --cluster another"), "ready");
+            lan.awaitOutput(lan.start(1, List.of(), "node --bind lan --open --cluster another"), "ready");
             lan.awaitRing(2, 4, "--bind lan --peer 10.77.0.1:45454");
 
             ProcessCluster.Ended unheard = lan.run(2, "status --bind lan --timeout 1s");

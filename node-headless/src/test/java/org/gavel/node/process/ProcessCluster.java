@@ -96,9 +96,13 @@ final class ProcessCluster implements AutoCloseable {
         awaitSettled(nodes);
     }
 
-    /** Not ready yet when this returns. */
-    LocalNode startOne(List<String> options) {
+    /** Not ready yet when this returns. The node stores nothing unless the options name a folder. */
+    LocalNode startOne(List<String> given) {
         started++;
+        List<String> options = new ArrayList<>(given);
+        if (!given.contains("--data") && !given.contains("--no-data")) {
+            options.add("--no-data");
+        }
         return processes.start(new NodeLaunch(name, port, new Uid(started * UID_STEP + started), "node" + started, JvmFlags.SMALL_FOOTPRINT, options));
     }
 

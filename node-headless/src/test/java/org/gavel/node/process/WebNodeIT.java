@@ -164,7 +164,7 @@ class WebNodeIT {
     void shouldFollowItsMachineToAnotherAddress() throws Exception {
         try (VirtualLan lan = VirtualLan.orSkip(folder)) {
             lan.machine(1, "10.77.0.1");
-            VirtualLan.Running node = lan.start(1, List.of(), "node --bind lan --founders 1 --web 8080");
+            VirtualLan.Running node = lan.start(1, List.of(), "node --bind lan --open --founders 1 --web 8080");
             awaitAnswerAt(lan, "http://10.77.0.1:8080");
             lan.address(1, "10.77.0.9");
             awaitAnswerAt(lan, "http://10.77.0.9:8080");

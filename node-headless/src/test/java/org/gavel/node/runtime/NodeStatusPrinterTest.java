@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.gavel.node.server.context.NodeSummary;
-import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceEvent;
@@ -125,18 +124,5 @@ class NodeStatusPrinterTest {
         }
 
         assertThat(lines).isEmpty();
-    }
-
-    @Test
-    void shouldSayThatItsRingSellsOtherItems() {
-        List<Item> cakes =
-                List.of(new Item("cake", "Cake", null, 500, 100, null), new Item("jam", "Jam", null, 300, 50, null));
-
-        assertThat(NodeStatusPrinter.itemsLeftOut(cakes, cakes)).isEmpty();
-        assertThat(NodeStatusPrinter.itemsLeftOut(
-                        cakes, List.of(cakes.get(0), new Item("jam", "Jam", null, 900, 50, null))))
-                .as("at another price")
-                .hasValueSatisfying(
-                        line -> assertThat(line).startsWith("1 of your 2 --items cannot be bought here (jam)"));
     }
 }

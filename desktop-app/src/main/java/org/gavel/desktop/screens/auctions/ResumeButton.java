@@ -32,7 +32,8 @@ final class ResumeButton extends Button {
                 .whenCompleteAsync(
                         (result, failure) -> {
                             if (failure != null) {
-                                desk.notify(Notice.failure("The auction of " + row.title() + " is not resumed yet", failure));
+                                desk.notify(Notice.failure(
+                                        "The auction of " + row.title() + " is not resumed yet", failure));
                             }
                         },
                         desk.ui());

@@ -9,7 +9,8 @@ import org.gavel.node.client.web.WebLinks;
  * @param command a command line that helps, or an empty string
  */
 record PhoneAdvice(String heading, String text, String command) {
-    private static final String START_WEB_NODE = "gavel-node node --bind lan --web 8080";
+    private static final String START_WEB_NODE =
+            "gavel-node node --bind lan --passphrase-file passphrase.txt --web 8080";
 
     static PhoneAdvice of(PhoneStatus status) {
         return switch (status.state()) {

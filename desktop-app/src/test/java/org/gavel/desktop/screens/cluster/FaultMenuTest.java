@@ -144,7 +144,7 @@ class FaultMenuTest {
                     null,
                     "amber",
                     JvmFlags.SMALL_FOOTPRINT,
-                    List.of("--nodes", "2")));
+                    List.of("--nodes", "2", "--no-data")));
             see("two nodes", view -> view.alive() == 2);
             killTheManagerWithTheDefaults(live);
             Uid victim = view().nodes().get(0).uid();

@@ -42,8 +42,8 @@ import picocli.CommandLine.ParentCommand;
 
 @Command(name = "node", description = "Runs a server node, or several, until it is stopped. Each prints the line 'ready uid=.. address=..' once it is listening.",
         footer = {"", "Examples:", "  gavel-node node", "  gavel-node node --name amber --uid 0x2a --data /var/lib/gavel/amber",
-            "  gavel-node node --nodes 2 --bind lan --cluster hall --items items.json", "  gavel-node node --bind lan --web 8080",
-            "  gavel-node node --bind 192.168.1.7 --peer 192.168.2.9:45454"})
+            "  gavel-node node --nodes 2 --bind lan --cluster hall --passphrase-file passphrase.txt --items items.json",
+            "  gavel-node node --bind lan --open --web 8080", "  gavel-node node --bind 192.168.1.7 --open --peer 192.168.2.9:45454"})
 public final class NodeCommand extends BoundedCommand {
     static final long HEARTBEAT_MS_MIN = 50;
     static final long HEARTBEAT_MS_MAX = 60_000;
@@ -70,6 +70,13 @@ public final class NodeCommand extends BoundedCommand {
     @Option(names = RepeatedCommand.NUMBER_OPTION, hidden = true, description = "run only this one of the machine's nodes, and exit when standard input closes")
     Integer nodeNumber;
 
+    @Option(names = RepeatedCommand.UNATTENDED_OPTION, hidden = true, description = "no person has started this node, so an edited file of items does not stop it")
+    boolean unattended;
+
+    @Option(names = "--open", description = "run on a network without a passphrase: anybody there can then bid under any name, read the guests' "
+            + "contact details and change bills")
+    boolean open;
+
     @Option(names = "--name", paramLabel = "NAME", converter = NameConverter.class, description = "the node's display name (default: a word derived from the node ID)")
     public String name;
 
@@ -78,7 +85,7 @@ public final class NodeCommand extends BoundedCommand {
     Uid uid;
 
     @Option(names = "--data", paramLabel = "DIR", description = "the data folder, where the node stores its state and resumes from after a restart (default: a folder in your home, named after the cluster and "
-            + "the node; with --bind loopback nothing is stored)")
+            + "the node)")
     Path data;
 
     @Option(names = "--no-data", description = "store nothing on disk; the node loses its state when it exits")
@@ -96,7 +103,7 @@ public final class NodeCommand extends BoundedCommand {
             description = "time between heartbeats, 50ms to 60s; use the same value on all nodes (default: ${DEFAULT-VALUE})")
     long heartbeatMs;
 
-    @Option(names = "--items", paramLabel = "FILE", description = "the items to sell: a list of lots (.csv, .tsv or .xlsx; preview it with 'gavel-node lots FILE'), or a JSON array of "
+    @Option(names = "--items", paramLabel = "FILE", description = "the items of a new cluster: a list of lots (.csv, .tsv or .xlsx; preview it with 'gavel-node lots FILE'), or a JSON array of "
             + "{id, title, description?, startPriceCents, incrementCents, reserveCents?, buyNowCents?} (default: a dozen samples)")
     Path items;
 
@@ -127,7 +134,7 @@ public final class NodeCommand extends BoundedCommand {
             description = "soft close: a bid accepted within this time of the end extends the auction; 0s turns this off (default: ${DEFAULT-VALUE})")
     long extendWindowMs;
 
-    @Option(names = "--allow-faults", negatable = true, description = "accept faults, such as kill, pause and partition (default: only with --bind loopback)")
+    @Option(names = "--allow-faults", negatable = true, description = "accept faults, such as kill, pause and partition; without a passphrase, this implies --open (default: only with --bind loopback)")
     Boolean allowFaults;
 
     @Option(names = "--no-crash-hints", description = "detect crashes by silence only, and ignore reports that a peer's port is unreachable")
@@ -168,7 +175,7 @@ public final class NodeCommand extends BoundedCommand {
         try {
             return switch (new NodeProcess(config(database), new Printer(context.lines(), eventTitle != null, nodeNumber != null)).run()) {
                 case STOPPED -> ExitCode.DONE;
-                case REFUSED -> ExitCode.REFUSED;
+                case REFUSED, OTHER_ITEMS -> ExitCode.REFUSED;
                 case STORAGE_FAILED -> ExitCode.USAGE;
                 case FAILED -> ExitCode.UNEXPECTED;
             };
@@ -180,7 +187,7 @@ public final class NodeCommand extends BoundedCommand {
     private int superviseNodes() throws InterruptedException {
         List<String> typed = spec.root().commandLine().getParseResult().originalArgs();
         String passphrase = cluster.readsStandardInput() ? StandardInput.readLine(context.in()) : null;
-        NodeSupervisor supervisor = new NodeSupervisor(new RepeatedCommand(typed.subList(1, typed.size()), passphrase),
+        NodeSupervisor supervisor = new NodeSupervisor(new RepeatedCommand(typed.subList(1, typed.size()), passphrase, isUnattended()),
                 RestartPolicy.AFTER_CRASH, (number, line) -> context.lines().out(line), context.lines()::err);
         supervisor.listenForRestarts(new RestartListener(cluster, passphrase));
         Runtime.getRuntime().addShutdownHook(new Thread(supervisor::stop, "stop-nodes"));
@@ -205,6 +212,27 @@ public final class NodeCommand extends BoundedCommand {
         if (nodes > 1) {
             validateLastNode(new MachinePlan(nodes));
         }
+        require(!cluster.hasPassphrase() || !spec.commandLine().getParseResult().hasMatchedOption("--open"),
+                "--open and --passphrase-file cannot be combined; 'config' shows whether a setting names a passphrase file");
+        if (!cluster.hasPassphrase() && !open && !Boolean.TRUE.equals(allowFaults) && !isOnLoopback()) {
+            throw CliException.usage("without a passphrase, anybody on this network could read the guests' contact details, bid under any name and change bills. "
+                    + "For a real sale, run 'gavel-node phrase > passphrase.txt' once, and give every node --passphrase-file passphrase.txt. "
+                    + "If you trust everybody on the network, add --open, or --allow-faults for a lab in which they may also kill nodes");
+        }
+    }
+
+    /** Sends nothing, unlike the search for the network on which the cluster answers. */
+    private boolean isOnLoopback() {
+        try {
+            return BindAddress.resolve(cluster.bind).isLoopback();
+        } catch (IllegalArgumentException e) {
+            throw new CliException(ExitCode.USAGE, e.getMessage(), e);
+        }
+    }
+
+    /** Systemd names the process that it has started for a service. That process's children inherit the variable, and do not count. */
+    private boolean isUnattended() {
+        return unattended || String.valueOf(ProcessHandle.current().pid()).equals(context.environment().get("SYSTEMD_EXEC_PID"));
     }
 
     private void validateLastNode(MachinePlan last) {
@@ -232,12 +260,10 @@ public final class NodeCommand extends BoundedCommand {
         }
         // A person or a service's log reads the status lines. A program that starts nodes queries them instead.
         boolean status = context.interactive() || !exitWithParent;
-        // On loopback every experiment starts afresh. Another program names a folder if it wants one.
-        boolean storesNothing = noData || data == null && (bind.isLoopback() || exitWithParent);
         MachinePlan plan = new MachinePlan(nodeNumber == null ? 1 : nodeNumber);
-        return new NodeConfig(cluster.cluster(), plan.name(name), plan.uid(uid), items, database,
+        return new NodeConfig(cluster.cluster(), plan.name(name), plan.uid(uid), new NodeConfig.Items(items, isUnattended()), database,
                 new NodeConfig.Network(bind, cluster.port(), plan.listen(listen), cluster.peers(), cluster.admission(context.in())),
-                new NodeConfig.Storage(plan.data(data), plan.firstFolder(name), storesNothing, moved, context.environment()),
+                new NodeConfig.Storage(plan.data(data), plan.firstFolder(name), noData, moved, context.environment()),
                 new NodeConfig.Protocol(heartbeatMs, minFollowers, founders(bind), extendWindowMs,
                         allowFaults == null ? bind.isLoopback() : allowFaults, !noCrashHints, !noBootstrap, eventTitle,
                         eventComputer == null ? Uid.NOBODY : Uid.parseHex(eventComputer)),

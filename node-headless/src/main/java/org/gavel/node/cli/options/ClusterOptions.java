@@ -101,6 +101,10 @@ public final class ClusterOptions {
         return peers;
     }
 
+    public boolean hasPassphrase() {
+        return classFile != null;
+    }
+
     /** Returns whether the passphrase comes from standard input. */
     public boolean readsStandardInput() {
         return classFile != null && classFile.toString().equals(STANDARD_INPUT);

@@ -140,7 +140,9 @@ public final class ClerkCommand extends BidderCommand {
     /** An auction of one item has no clerk, but it is in a break after a restore. */
     private boolean isSingleAuction(AuctionHouse house) {
         return await(house.list()).auctions().stream()
-                .anyMatch(one -> one.auctionId().equals(sale) && !one.isSale() && !one.status().isOver());
+                .anyMatch(one -> one.auctionId().equals(sale)
+                        && !one.isSale()
+                        && !one.status().isOver());
     }
 
     private int resumeItem(AuctionHouse house) {

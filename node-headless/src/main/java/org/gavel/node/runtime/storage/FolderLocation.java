@@ -51,7 +51,7 @@ public record FolderLocation(String machine, String path, long madeUs) {
      */
     public static String machine(Path folder) {
         String id = systemId();
-        return id.isEmpty() ? storedId(folder) : id;
+        return id.isEmpty() ? storedId(folder, MacHardware.id()) : id;
     }
 
     /** Returns this machine's ID if the system has one, and otherwise an empty string. It writes no file. */
@@ -66,10 +66,23 @@ public record FolderLocation(String machine, String path, long madeUs) {
         return "";
     }
 
-    /** Returns the ID of a machine whose system has none. */
-    static String storedId(Path folder) {
+    /**
+     * Returns the ID of a machine whose system has none. Macs may share a home folder, so the stored ID is only that of
+     * the first one to read it. The others are known by their hardware.
+     *
+     * @param hardware an ID of the hardware, or an empty string
+     */
+    static String storedId(Path folder, String hardware) {
         Path own = folder.resolve(MACHINE_FILE);
-        return own.isAbsolute() ? read(own).or(() -> createRandom(own)).orElse("") : "";
+        if (!own.isAbsolute()) {
+            return "";
+        }
+        Path owner = own.resolveSibling(MACHINE_FILE + ".hardware");
+        if (!hardware.isEmpty()
+                && !read(owner).or(() -> create(owner, hardware)).equals(Optional.of(hardware))) {
+            return hardware;
+        }
+        return read(own).or(() -> create(own, UUID.randomUUID().toString())).orElse("");
     }
 
     private static Optional<String> read(Path file) {
@@ -81,7 +94,7 @@ public record FolderLocation(String machine, String path, long madeUs) {
     }
 
     /** Creates the ID under a file lock, because the nodes of one machine start together and must get the same one. */
-    private static synchronized Optional<String> createRandom(Path file) {
+    private static synchronized Optional<String> create(Path file, String id) {
         try {
             Files.createDirectories(file.getParent());
             try (FileChannel channel = FileChannel.open(
@@ -90,7 +103,7 @@ public record FolderLocation(String machine, String path, long madeUs) {
                             StandardOpenOption.WRITE);
                     FileLock lock = channel.lock()) {
                 if (lock.isValid() && read(file).isEmpty()) {
-                    AtomicFile.write(file, UUID.randomUUID() + "\n");
+                    AtomicFile.write(file, id + "\n");
                 }
                 return read(file);
             }

@@ -90,6 +90,7 @@ public final class NodeDataDirectory implements AutoCloseable {
     private FolderLocation here;
     private Checkpoint checkpoint;
     private FileStore store;
+    private RunningMark running;
 
     private NodeDataDirectory(Path directory, FileChannel lockFile, Fsync disk) {
         this.directory = directory;
@@ -113,7 +114,7 @@ public final class NodeDataDirectory implements AutoCloseable {
     static NodeDataDirectory open(Path directory, Start start, Fsync disk) {
         try {
             refuseForeignLogs(directory);
-            Files.createDirectories(directory);
+            FolderPrivacy.createDataFolder(directory);
             FileChannel lockFile = FileChannel.open(directory.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
             NodeDataDirectory opened = new NodeDataDirectory(directory, lockFile, disk);
             boolean done = false;
@@ -124,12 +125,12 @@ public final class NodeDataDirectory implements AutoCloseable {
                 return opened;
             } finally {
                 if (!done) {
-                    lockFile.close();
+                    opened.close();
                 }
             }
         } catch (IOException e) {
             throw new DataFolderException("the data folder " + SystemText.name(directory) + " cannot be used (" + FileTrouble.reason(e)
-                    + "); give --data a writable folder", e);
+                    + "); " + DataFolderException.REMEDY, e);
         }
     }
 
@@ -161,10 +162,17 @@ public final class NodeDataDirectory implements AutoCloseable {
             lock = lockFile.tryLock();
         } catch (OverlappingFileLockException e) {
             lock = null;
+        } catch (IOException e) {
+            throw new DataFolderException("the data folder " + SystemText.name(directory) + " is on a file system without locks (" + FileTrouble.reason(e)
+                    + "), so two nodes could use it at once; " + DataFolderException.REMEDY, e);
         }
         if (lock == null) {
-            throw new TakenException("another node is using the data folder " + SystemText.name(directory) + "; stop it, or give --data another one");
+            throw inUse();
         }
+    }
+
+    private TakenException inUse() {
+        return new TakenException("another node is using the data folder " + SystemText.name(directory) + "; stop it, or give --data another one");
     }
 
     private void startOnce(Start start) throws IOException {
@@ -177,6 +185,7 @@ public final class NodeDataDirectory implements AutoCloseable {
         if (stored != null && !start.moved() && stored.isOfAnotherMachineThan(start.machine())) {
             throw new TakenException(withAdvice(FolderCheck.copy(directory, CopyCheck.OTHER_MACHINE)));
         }
+        running = RunningMark.take(directory).orElseThrow(this::inUse);
         FolderCheck check = check(start);
         Trust trust = stored == null ? Trust.TRUSTED : trustIn(check, start.moved());
         DoubtMarker marker = DoubtMarker.in(directory);
@@ -270,7 +279,7 @@ public final class NodeDataDirectory implements AutoCloseable {
     private Path createLogs() throws IOException {
         Path logs = directory.resolve(LOGS);
         if (!Files.exists(logs)) {
-            Files.createDirectory(logs);
+            FolderPrivacy.create(logs);
             save(); // The fingerprint covers the new directory.
         }
         return logs;
@@ -308,7 +317,25 @@ public final class NodeDataDirectory implements AutoCloseable {
 
     private String unusableLogs(IOException cause) {
         return "this node's logs in " + SystemText.name(directory.resolve(LOGS)) + " cannot be read or written ("
-                + FileTrouble.reason(cause) + "); fix that, or give --data another folder";
+                + FileTrouble.reason(cause) + "); fix that, or " + DataFolderException.REMEDY;
+    }
+
+    /** Returns true if a node is running on the folder over a network drive, whose locks this machine may not see. It can take seconds. */
+    public static boolean isRunningElsewhere(Path directory) {
+        try {
+            return RunningMark.isRenewed(directory);
+        } catch (IOException e) {
+            return false; // The node that starts here next reports that.
+        }
+    }
+
+    /** Returns the ID of the machine that has used this folder last, or an empty string if that is unknown. */
+    public static String lastMachine(Path directory) {
+        try {
+            return NodeFile.read(directory).map(NodeFile::lastUsed).map(FolderLocation::machine).orElse("");
+        } catch (RefusedException | IOException e) {
+            return "";
+        }
     }
 
     /** Returns false if {@code node.json} is missing or damaged, so that no node could use the logs in this directory. */
@@ -378,7 +405,8 @@ public final class NodeDataDirectory implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (lockFile) {
+        RunningMark mark = running;
+        try (lockFile; mark) {
             if (store != null) {
                 store.close();
             }

@@ -1,5 +1,6 @@
 package org.gavel.node.runtime.storage;
 
+import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -7,7 +8,9 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.gavel.node.client.identity.IdentityFile;
+import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.text.Names;
 import org.gavel.protocol.web.Computer;
@@ -32,6 +35,14 @@ public record NodeFolders(Path folder) {
         return onlyThere ? accounts : this;
     }
 
+    /** Returns this machine's ID, as {@link FolderLocation#machine} finds it for a user with this home folder. */
+    public static String machine(Map<String, String> environment, Computer.Platform platform, String home) {
+        NodeFolders accounts = ofPerson(environment, platform, SystemText.accountHome());
+        return FolderLocation.machine(ofPerson(environment, platform, home)
+                .orAccounts(accounts, FolderLocation.MACHINE_FILE)
+                .folder());
+    }
+
     /** Returns the name of the first folder that a node tries. The node's name may be null. */
     public static String firstName(String cluster, String name) {
         return part(name == null ? "node" : name) + "@" + part(cluster);
@@ -39,7 +50,8 @@ public record NodeFolders(Path folder) {
 
     /**
      * Opens the first folder that this node can use. It skips a folder that is locked, has another node ID, or belongs
-     * to another machine that shares this home folder.
+     * to another machine that shares this home folder. A start with {@code --moved} takes another machine's folder only
+     * if this machine has no free one of its own.
      *
      * @param name the node's name, or null if none was given
      * @param firstNumber the number of the first folder to try, from 1
@@ -55,11 +67,19 @@ public record NodeFolders(Path folder) {
             Consumer<String> onNotice) {
         if (!folder.isAbsolute()) {
             throw new DataFolderException(
-                    "this user has no home folder to store data in; name a folder with --data DIR");
+                    "this user has no home folder to store data in; " + DataFolderException.REMEDY);
+        }
+        try {
+            FolderPrivacy.create(folder); // This also covers the folders of nodes that are not started again.
+        } catch (IOException e) {
+            throw new DataFolderException(
+                    "the folder " + SystemText.name(folder) + " cannot be used (" + FileTrouble.reason(e) + "); "
+                            + DataFolderException.REMEDY,
+                    e);
         }
         String first = firstName(cluster, name);
         DataFolderException taken = null;
-        for (int number = firstNumber; number <= FOLDERS_MAX; number++) {
+        for (int number : order(first, firstNumber, start.apply(firstNumber))) {
             try {
                 NodeDataDirectory opened = NodeDataDirectory.open(numbered(first, number), start.apply(number));
                 if (taken != null) {
@@ -78,6 +98,15 @@ public record NodeFolders(Path folder) {
             }
         }
         throw taken;
+    }
+
+    private int[] order(String first, int firstNumber, NodeDataDirectory.Start start) {
+        IntStream own = IntStream.rangeClosed(firstNumber, start.moved() ? FOLDERS_MAX : 0)
+                .filter(number -> !start.machine().isEmpty()
+                        && start.machine().equals(NodeDataDirectory.lastMachine(numbered(first, number))));
+        return IntStream.concat(own, IntStream.rangeClosed(firstNumber, FOLDERS_MAX))
+                .distinct()
+                .toArray();
     }
 
     private Path numbered(String first, int number) {

@@ -48,7 +48,7 @@ public final class LocalNode {
     }
 
     public String name() {
-        return launch.name();
+        return launch.name() == null ? "process " + process.pid() : launch.name();
     }
 
     public long pid() {

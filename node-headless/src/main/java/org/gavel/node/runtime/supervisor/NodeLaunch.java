@@ -13,7 +13,7 @@ import org.gavel.protocol.identity.Uid;
  * @param cluster  its cluster
  * @param port     its discovery port
  * @param uid      which it shall have, or null: the node draws one
- * @param name     for people
+ * @param name     for people, or null: the node derives one from its ID
  * @param jvmFlags before the program, such as {@link JvmFlags#SMALL_FOOTPRINT}
  * @param options  further options of the command {@code node}
  */
@@ -32,7 +32,10 @@ public record NodeLaunch(List<String> runner, String bind, String cluster, int p
     /** The arguments behind the program's name. */
     List<String> arguments() {
         List<String> arguments = new ArrayList<>(List.of("node", "--exit-with-parent", "--bind", bind, "--cluster", cluster,
-            "--port", String.valueOf(port), "--name", name));
+            "--port", String.valueOf(port)));
+        if (name != null) {
+            arguments.addAll(List.of("--name", name));
+        }
         if (uid != null) {
             arguments.add("--uid");
             arguments.add("0x" + uid);

@@ -51,7 +51,7 @@ public final class NodeProcesses implements AutoCloseable {
         try {
             List<String> arguments = launch.arguments();
             if (words != null) {
-                arguments.addAll(List.of("--class-file", "-"));
+                arguments.addAll(List.of("--passphrase-file", "-"));
             }
             ProcessBuilder builder = launcher.process(launch.jvmFlags(), arguments);
             builder.command().addAll(0, launch.runner());

@@ -1,8 +1,8 @@
 package org.gavel.node.runtime.supervisor;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 
@@ -12,10 +12,14 @@ import org.gavel.node.runtime.launcher.JvmLauncher;
  *
  * @param options the arguments after {@code node}, as the user typed them
  * @param input a line for each node's standard input, or null for none
+ * @param unattended whether the system has started the command, and not a person
  */
-public record RepeatedCommand(List<String> options, String input) implements NodeSupervisor.Starter {
+public record RepeatedCommand(List<String> options, String input, boolean unattended)
+        implements NodeSupervisor.Starter {
     /** This hidden option tells a node which of its machine's nodes it is. */
     public static final String NUMBER_OPTION = "--node-number";
+    /** This hidden option tells a node that no person has started it. */
+    public static final String UNATTENDED_OPTION = "--unattended";
 
     @Override
     public Process start(int number, boolean restart) throws IOException {
@@ -26,8 +30,13 @@ public record RepeatedCommand(List<String> options, String input) implements Nod
 
     /** Leaves {@code --moved} out of a restart, because it turns the check for copied data folders off. */
     List<String> arguments(int number, boolean restart) {
-        Stream<String> repeated = options.stream().filter(option -> !restart || !option.equalsIgnoreCase("--moved"));
-        return Stream.concat(Stream.of("node", NUMBER_OPTION + "=" + number), repeated)
-                .toList();
+        List<String> arguments = new ArrayList<>(List.of("node", NUMBER_OPTION + "=" + number));
+        if (restart || unattended) {
+            arguments.add(UNATTENDED_OPTION);
+        }
+        options.stream()
+                .filter(option -> !(restart && option.equalsIgnoreCase("--moved")) && !option.equals(UNATTENDED_OPTION))
+                .forEach(arguments::add);
+        return arguments;
     }
 }

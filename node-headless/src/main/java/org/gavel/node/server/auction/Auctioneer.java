@@ -609,7 +609,9 @@ public final class Auctioneer {
     }
 
     private String reportedState() {
-        return state().isInBreak() ? AuctionStatus.BREAK.word() : state().phase().word();
+        return state().isInBreak()
+                ? AuctionStatus.BREAK.word()
+                : state().phase().word();
     }
 
     /**

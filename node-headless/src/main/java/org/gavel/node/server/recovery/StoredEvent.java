@@ -64,6 +64,11 @@ public final class StoredEvent {
         }
     }
 
+    /** Returns the ring's state, which callers must not change. */
+    public RingState ring() {
+        return ring;
+    }
+
     public boolean isRingWhole() {
         return ringLog.isPresent() && contents.isWhole(Links.RING_GROUP);
     }

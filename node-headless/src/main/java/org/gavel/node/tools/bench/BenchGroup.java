@@ -109,9 +109,7 @@ final class BenchGroup implements AutoCloseable {
         Uid uid = new Uid(started == 0 ? MANAGER_UID : FIRST_UID + started * UID_STEP);
         String name = started == 0 ? "manager" : "node" + started;
         List<String> all = new ArrayList<>(options);
-        if (data != null) {
-            all.addAll(List.of("--data", data.resolve(name).toString()));
-        }
+        all.addAll(data == null ? List.of("--no-data") : List.of("--data", data.resolve(name).toString()));
         LocalNode node = processes.start(new NodeLaunch(CLUSTER, port, uid, name, jvmFlags, all));
         started++;
         node.awaitReady(READY_MS);

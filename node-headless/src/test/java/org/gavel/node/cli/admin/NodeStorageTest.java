@@ -2,8 +2,10 @@ package org.gavel.node.cli.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -156,6 +158,38 @@ class NodeStorageTest {
         assertRefused("--moved");
         assertThat(runOnce("--moved")).isEqualTo(uid);
         assertThat(runOnce()).isEqualTo(uid);
+    }
+
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX permissions")
+    @Test
+    void shouldTightenAFolderOfAnEarlierVersionWithoutDoubtingIt() throws Exception {
+        String uid = runOnce();
+        assertThat(modeOf(data)).isEqualTo("rwx------");
+        for (Path folder : List.of(data, data.resolve("log"))) {
+            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+
+        assertThat(runOnce()).isEqualTo(uid);
+        assertThat(List.of(modeOf(data), modeOf(data.resolve("log")))).containsOnly("rwx------");
+        Program verify = new Program();
+        assertThat(verify.run("log", "verify", data.toString(), "--json")).isZero();
+        assertThat(verify.out).isNotEmpty().allMatch(line -> line.contains("\"folder\":\"trusted\""));
+    }
+
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX permissions")
+    @Test
+    void shouldTightenOnlyTheLogsInAFolderWithOtherFiles() throws Exception {
+        Files.writeString(Files.createDirectory(data).resolve("menu.txt"), "Soup");
+        Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxr-xr-x"));
+
+        runOnce();
+
+        assertThat(modeOf(data)).isEqualTo("rwxr-xr-x");
+        assertThat(modeOf(data.resolve("log"))).isEqualTo("rwx------");
+    }
+
+    private static String modeOf(Path folder) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(folder));
     }
 
     @Test

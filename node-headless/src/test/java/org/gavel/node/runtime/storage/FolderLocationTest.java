@@ -30,10 +30,10 @@ class FolderLocationTest {
                 CyclicBarrier together = new CyclicBarrier(NODES);
                 Callable<String> start = () -> {
                     together.await();
-                    return FolderLocation.storedId(folder);
+                    return FolderLocation.storedId(folder, "");
                 };
                 for (Future<String> id : nodes.invokeAll(Collections.nCopies(NODES, start))) {
-                    assertThat(id.get()).isNotEmpty().isEqualTo(FolderLocation.storedId(folder));
+                    assertThat(id.get()).isNotEmpty().isEqualTo(FolderLocation.storedId(folder, ""));
                 }
             }
         } finally {
@@ -45,8 +45,17 @@ class FolderLocationTest {
     void shouldReplaceAFileThatAPowerCutLeftEmpty() throws IOException {
         Path file = Files.createFile(home.resolve(FolderLocation.MACHINE_FILE));
 
-        String id = FolderLocation.storedId(home);
+        String id = FolderLocation.storedId(home, "");
 
         assertThat(id).isNotEmpty().isEqualTo(Files.readString(file).strip());
+    }
+
+    @Test
+    void shouldTellTwoMacsWithOneHomeApart() {
+        String ofEarlierVersion = FolderLocation.storedId(home, "");
+
+        assertThat(FolderLocation.storedId(home, "first")).isEqualTo(ofEarlierVersion);
+        assertThat(FolderLocation.storedId(home, "second")).isNotEmpty().isNotEqualTo(ofEarlierVersion);
+        assertThat(FolderLocation.storedId(home, "first")).isEqualTo(ofEarlierVersion);
     }
 }

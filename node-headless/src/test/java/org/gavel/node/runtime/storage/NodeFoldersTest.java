@@ -85,6 +85,16 @@ class NodeFoldersTest {
     }
 
     @Test
+    void shouldPreferItsOwnFolderToAnotherMachinesEvenIfItWasMoved() throws IOException {
+        open("hall", null, start(null, "other machine", false)).close();
+        open("hall", null, start()).close();
+
+        try (NodeDataDirectory restored = open("hall", null, start(null, HERE, true))) {
+            assertThat(restored.path()).hasFileName("node@hall.2");
+        }
+    }
+
+    @Test
     void shouldGiveEachNodeAFolderAndFindItAgain() throws IOException {
         Uid first;
         Uid second;

@@ -69,6 +69,17 @@ class OtherFileSystemsTest {
                 .endsWith("refused");
     }
 
+    @Test
+    void shouldNotTakeTheFolderOfARunningNodeWhoseLockItCannotSee() throws Exception {
+        assertThat(on(RAMFS, "use disk/a beside")).endsWith("taken");
+    }
+
+    @Test
+    void shouldResumeAfterACrashOnAnUnknownFileSystem() throws Exception {
+        assertThat(on(RAMFS, "use disk/a; echo crashed >disk/a/node.running; use disk/a"))
+                .endsWith("started");
+    }
+
     /** Runs a script after a mount, and returns the output of its last {@code use}. */
     private String on(String mount, String script) throws IOException, InterruptedException {
         for (String name : List.of("lower", "upper", "work", "disk")) {
@@ -80,7 +91,7 @@ class OtherFileSystemsTest {
                 "--mount",
                 "sh",
                 "-ec",
-                "use() { \"$0\" -XX:TieredStopAtLevel=1 '" + Use.class.getName() + "' \"$1\" >output; }; " + mount
+                "use() { \"$0\" -XX:TieredStopAtLevel=1 '" + Use.class.getName() + "' \"$@\" >output; }; " + mount
                         + "; touch mounted; " + script,
                 Path.of(System.getProperty("java.home"), "bin", "java").toString());
         shell.environment().put("CLASSPATH", System.getProperty("java.class.path"));
@@ -114,6 +125,14 @@ class OtherFileSystemsTest {
                         .open(Runnable::run)
                         .storePromise(1, directory.incarnation(), 1, () -> {});
                 System.out.println("started");
+                if (arguments.length > 1) {
+                    // A new lock file stands for the separate lock that a network drive may grant another machine.
+                    Files.delete(folder.resolve(NodeDataDirectory.LOCK));
+                    NodeDataDirectory.open(folder, new NodeDataDirectory.Start(null, new Uid(2), 2, "", true))
+                            .close();
+                }
+            } catch (NodeDataDirectory.TakenException e) {
+                System.out.println("taken");
             } catch (NodeDataDirectory.RefusedException e) {
                 System.out.println("refused");
             }

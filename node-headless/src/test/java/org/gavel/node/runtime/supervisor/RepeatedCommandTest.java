@@ -9,15 +9,25 @@ import org.junit.jupiter.api.Test;
 class RepeatedCommandTest {
     @Test
     void shouldRepeatTheOptionsAfterTheNodesNumber() {
-        assertThat(new RepeatedCommand(List.of("--data", "folder"), null).arguments(2, false))
+        assertThat(new RepeatedCommand(List.of("--data", "folder"), null, false).arguments(2, false))
                 .containsExactly("node", "--node-number=2", "--data", "folder");
     }
 
     @Test
     void shouldAcceptAMovedFolderOnlyAtTheFirstStart() {
-        RepeatedCommand command = new RepeatedCommand(List.of("--moved"), null);
+        RepeatedCommand command = new RepeatedCommand(List.of("--moved"), null, false);
 
         assertThat(command.arguments(1, false)).contains("--moved");
         assertThat(command.arguments(1, true)).doesNotContain("--moved");
+    }
+
+    @Test
+    void shouldTellANodeWhenNoPersonHasStartedIt() {
+        RepeatedCommand typed = new RepeatedCommand(List.of(), null, false);
+
+        assertThat(typed.arguments(1, false)).doesNotContain("--unattended");
+        assertThat(typed.arguments(1, true)).contains("--unattended");
+        assertThat(new RepeatedCommand(List.of("--unattended"), null, true).arguments(1, false))
+                .containsOnlyOnce("--unattended");
     }
 }

@@ -173,6 +173,10 @@ final class LabCluster {
 
     private LocalNode launch(Machine machine, Uid uid, List<String> given) {
         List<String> options = new ArrayList<>(given);
+        options.add("--allow-faults"); // Unlike --open, the jars of earlier releases know this option too.
+        if (!given.contains("--data")) {
+            options.add("--no-data");
+        }
         List<String> runner = new ArrayList<>();
         if (settings.logs() != null) {
             options.add("--verbose");

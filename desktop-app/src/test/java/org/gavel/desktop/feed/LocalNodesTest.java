@@ -1,0 +1,38 @@
+package org.gavel.desktop.feed;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.UUID;
+import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.supervisor.NodeProcesses;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.testing.Eventually;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Starts real nodes as the app's Start a node does. */
+@Tag("ci")
+class LocalNodesTest {
+    private final String cluster = "own-" + UUID.randomUUID();
+    private final int port = NodeProcesses.freePort();
+
+    private LocalNodes open() {
+        return new LocalNodes(JvmLauncher.current(), cluster, port, true, null);
+    }
+
+    @Test
+    void shouldResumeTheNodeOfAUsersClusterAfterTheAppHasClosed() {
+        Uid first;
+        try (LocalNodes nodes = open()) {
+            first = nodes.startNode().join();
+            nodes.cutPower(uid -> {});
+            Eventually.USUALLY.holds("the node has exited", nodes::hasEnded);
+            nodes.restart(first).join();
+            assertThat(nodes.pid(first)).isPresent();
+        }
+        try (LocalNodes nodes = open()) {
+            assertThat(nodes.startNode().join()).isEqualTo(first);
+            assertThat(nodes.startNode().join()).isNotEqualTo(first);
+        }
+    }
+}
