@@ -9,14 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.client.Passphrases;
+import org.gavel.node.runtime.storage.FolderPrivacy;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
 import org.gavel.node.text.AtomicFile;
 import org.gavel.node.text.FileTrouble;
@@ -34,10 +33,15 @@ public final class EventFolder {
     /** A process loses its lock on a file when it closes any channel to it, so one thread at a time may look. */
     private static final Object LOCK_TEST = new Object();
 
-    private final Path path;
+    /** Follows the event's name in the name of a further computer's folder. No event's name contains it. */
+    static final String COMPUTER_SEPARATOR = "@";
 
-    EventFolder(Path path) {
+    private final Path path;
+    private final SavedEvents siblings;
+
+    EventFolder(Path path, SavedEvents siblings) {
         this.path = path;
+        this.siblings = siblings;
     }
 
     Path path() {
@@ -46,12 +50,43 @@ public final class EventFolder {
 
     /** Returns the event's name, even if its file cannot be read. */
     public String name() {
-        return path.getFileName().toString();
+        return path.getFileName().toString().split(COMPUTER_SEPARATOR, -1)[0];
     }
 
     /** Returns all events of this user, including this one. */
     SavedEvents siblings() {
-        return new SavedEvents(path.getParent());
+        return siblings;
+    }
+
+    private Path ownerFile() {
+        return path.resolve("owner.json");
+    }
+
+    /** A folder of an earlier version has no owner's file, and belongs to the machine on which its node ran last. */
+    private CopyOwner owner() {
+        return CopyOwner.read(ownerFile())
+                .orElseGet(() -> new CopyOwner(NodeDataDirectory.lastMachine(nodeData()), ""));
+    }
+
+    /**
+     * Returns true if this is the copy of another computer, which shares the home folder or from which it was moved.
+     */
+    boolean isOfAnotherComputer() {
+        return Files.isDirectory(path) && owner().isAnotherThan(siblings.machine());
+    }
+
+    /** Names the computer of such a copy, as in "another computer (pc-12)". */
+    public String otherComputer() {
+        return owner().description();
+    }
+
+    /** Makes this the folder of this computer. */
+    void takeOver() {
+        try {
+            CopyOwner.thisComputer(siblings.machine()).write(ownerFile());
+        } catch (IOException e) {
+            throw unwritable(e);
+        }
     }
 
     public Path passphraseFile() {
@@ -131,14 +166,26 @@ public final class EventFolder {
     }
 
     void createDirectory() throws IOException {
-        Files.createDirectories(path);
-        PosixFileAttributeView permissions = Files.getFileAttributeView(path, PosixFileAttributeView.class);
-        if (permissions != null) {
-            permissions.setPermissions(PosixFilePermissions.fromString("rwx------"));
+        FolderPrivacy.create(path);
+        claim();
+    }
+
+    private void claim() {
+        if (isOfAnotherComputer()) {
+            throw new EventException(
+                    EventException.Kind.LOCAL,
+                    "The folder " + SystemText.name(path) + " has just been taken by " + otherComputer()
+                            + " with the same home folder. Try again.");
+        }
+        if (CopyOwner.read(ownerFile())
+                .filter(owner -> !owner.machine().isEmpty())
+                .isEmpty()) {
+            takeOver();
         }
     }
 
     void write(SavedEvent event) {
+        claim();
         try {
             AtomicFile.write(eventFile(), event.toJson() + "\n");
         } catch (IOException e) {

@@ -14,6 +14,7 @@ import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.storage.NodeDataDirectory;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.RefusedException;
@@ -289,6 +290,9 @@ public final class Events {
      * @param moved whether the user confirms that the event's folder was moved or restored on purpose
      */
     public void resume(EventFolder folder, EventNetwork network, boolean moved) throws InterruptedException {
+        if (moved && folder.isOfAnotherComputer()) {
+            takeOver(folder);
+        }
         if (moved
                 || folder.runsEarlierVersion()
                 || !network.equals(folder.read().network())) {
@@ -309,6 +313,16 @@ public final class Events {
         if (folder.read().runsNodes()) {
             service.start(folder, moved);
         }
+    }
+
+    private static void takeOver(EventFolder folder) {
+        if (folder.isRunning() || NodeDataDirectory.isRunningElsewhere(folder.nodeData())) {
+            throw new EventException(
+                    EventException.Kind.REFUSED,
+                    "This copy of the event is running on " + folder.otherComputer()
+                            + ", which shares your home folder. Join the event here instead.");
+        }
+        folder.takeOver();
     }
 
     /** Finds out what has happened while this computer was off. A removed one still starts, to pass its photos on. */
@@ -383,8 +397,7 @@ public final class Events {
         service.stop(folder);
         folder.delete();
         try {
-            UnfinishedFolder.deleteAbandoned(
-                    folder.path().getParent()); // An interrupted restore may hold the same names.
+            UnfinishedFolder.deleteAbandoned(saved); // An interrupted restore may hold the same names.
         } catch (IOException e) {
             throw folder.undeletable(e);
         }

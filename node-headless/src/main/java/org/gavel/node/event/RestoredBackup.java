@@ -5,7 +5,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.gavel.node.server.recovery.RestorableEvent;
 import org.gavel.protocol.text.PlainText;
@@ -25,11 +25,16 @@ public record RestoredBackup(String name, Instant savedAt, List<RestorableEvent.
                 + " much higher numbers, so that none is used twice. Save a new backup now.";
     }
 
-    /** Says of each sale and single auction that is in a break how to resume it. */
-    public Stream<String> saleSentences(Function<RestorableEvent.OpenSale, String> advice) {
+    /**
+     * Says of each sale and single auction that is in a break how to resume it.
+     *
+     * @param ofSale gives the advice for a sale's ID
+     * @param ofItem gives the advice for a single auction's ID
+     */
+    public Stream<String> saleSentences(UnaryOperator<String> ofSale, UnaryOperator<String> ofItem) {
         return openSales.stream()
                 .filter(RestorableEvent.OpenSale::paused)
                 .map(sale -> "'" + PlainText.line(sale.title()) + "' is in a break. Once the guests are connected, "
-                        + advice.apply(sale));
+                        + (sale.isSale() ? ofSale : ofItem).apply(sale.id()));
     }
 }

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +26,10 @@ import org.gavel.protocol.text.Names;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.Computer;
 
-/** Finds the events that this user has hosted or joined on this computer, and names new ones. */
+/**
+ * Finds the events that this user has hosted or joined on this computer, and names new ones. Computers that share a
+ * home folder each have their own folder of an event.
+ */
 public final class SavedEvents {
     private static final int SLUG_CHARS_MAX = 30;
     /** These cannot be mistaken for each other. */
@@ -33,16 +39,27 @@ public final class SavedEvents {
     private static final Pattern NAME =
             Pattern.compile("[a-z0-9-]{1," + SLUG_CHARS_MAX + "}-[a-z0-9]{" + SUFFIX_CHARS + "}");
 
-    private final Path root;
+    /** So many characters of a machine ID tell the computers of one event apart. */
+    private static final int MACHINE_CHARS = 8;
 
-    SavedEvents(Path root) {
+    private final Path root;
+    private final Supplier<String> machine;
+
+    /** @param machine gives this machine's ID, which may have to be stored, and so is asked for only when needed */
+    SavedEvents(Path root, Supplier<String> machine) {
         this.root = root;
+        this.machine = machine;
+    }
+
+    String machine() {
+        return machine.get();
     }
 
     /** Returns the events that lie beside the user's default data folders. */
     public static SavedEvents ofUser(Map<String, String> environment, Computer.Platform platform, String home) {
         return new SavedEvents(
-                NodeFolders.ofPerson(environment, platform, home).folder().resolve("events"));
+                NodeFolders.ofPerson(environment, platform, home).folder().resolve("events"),
+                () -> NodeFolders.machine(environment, platform, home));
     }
 
     /** Returns a new cluster name for a title. Its random end keeps this year's event apart from last year's. */
@@ -60,7 +77,7 @@ public final class SavedEvents {
         String name;
         do {
             name = RestoredName.of(ancestor, newSuffix());
-        } while (name.equals(ancestor) || Files.exists(folder(name).path()));
+        } while (name.equals(ancestor) || Files.exists(root.resolve(name)));
         return name;
     }
 
@@ -84,13 +101,55 @@ public final class SavedEvents {
                 : Optional.empty();
     }
 
-    /** Returns the folder for an event, which need not exist yet. */
+    /** Returns this computer's folder for an event, which need not exist yet. */
     EventFolder folder(String name) {
         if (!root.isAbsolute()) {
             throw new EventException(
                     EventException.Kind.LOCAL, "This user has no home folder to keep an event in. Set HOME to one.");
         }
-        return new EventFolder(root.resolve(name));
+        List<EventFolder> own = folders(message -> {}).stream()
+                .filter(folder -> folder.name().equals(name) && !folder.isOfAnotherComputer())
+                .toList();
+        return own.stream()
+                .filter(EventFolder::exists)
+                .findFirst()
+                .or(() -> own.stream().findFirst())
+                .orElseGet(() -> unusedFolder(name));
+    }
+
+    /** The first computer's folder has the event's name. */
+    private EventFolder unusedFolder(String name) {
+        Path path = root.resolve(name);
+        for (String suffix = ""; Files.exists(path); suffix += "x") {
+            path = root.resolve(name + EventFolder.COMPUTER_SEPARATOR + shortMachine() + suffix);
+        }
+        return new EventFolder(path, this);
+    }
+
+    private String shortMachine() {
+        String id = machine().replaceAll("[^a-z0-9]", "");
+        return id.substring(0, Math.min(id.length(), MACHINE_CHARS));
+    }
+
+    /** Returns a readable copy of each event that only other computers have here. It is the one that was used last. */
+    public List<EventFolder> ofOtherComputers() {
+        Map<String, EventFolder> latest = new TreeMap<>();
+        for (EventFolder folder : folders(message -> {})) {
+            if (folder.isOfAnotherComputer() && named(folder.name()).isEmpty() && lastUsedMs(folder) >= 0) {
+                latest.merge(
+                        folder.name(), folder, BinaryOperator.maxBy(Comparator.comparing(SavedEvents::lastUsedMs)));
+            }
+        }
+        return List.copyOf(latest.values());
+    }
+
+    /** Returns -1 if the folder holds no readable event. */
+    private static long lastUsedMs(EventFolder folder) {
+        try {
+            return folder.read().lastUsedMs();
+        } catch (EventException e) {
+            return -1;
+        }
     }
 
     /**
@@ -100,7 +159,7 @@ public final class SavedEvents {
      */
     public List<SavedEvent> all(Consumer<String> onUnreadable) {
         List<SavedEvent> events = new ArrayList<>();
-        for (String name : folderNames(onUnreadable)) {
+        for (String name : names(onUnreadable)) {
             try {
                 named(name).map(EventFolder::read).ifPresent(events::add);
             } catch (EventException e) {
@@ -113,18 +172,26 @@ public final class SavedEvents {
 
     /** Returns true if this computer has the data of another event with the same original, or of that original. */
     boolean hasOtherVersionOf(String name) {
-        return folderNames(message -> {}).stream()
+        return names(message -> {}).stream()
                 .filter(other -> !other.equals(name)
                         && named(other).filter(EventFolder::hasCopies).isPresent())
                 .anyMatch(other -> RestoredName.original(other).equals(RestoredName.original(name)));
     }
 
-    private List<String> folderNames(Consumer<String> onUnreadable) {
+    private List<String> names(Consumer<String> onUnreadable) {
+        return folders(onUnreadable).stream().map(EventFolder::name).distinct().toList();
+    }
+
+    /** Returns the folders of all computers. */
+    List<EventFolder> folders(Consumer<String> onUnreadable) {
         if (!Files.isDirectory(root)) {
             return List.of();
         }
         try (Stream<Path> folders = Files.list(root)) {
-            return folders.map(folder -> folder.getFileName().toString()).toList();
+            return folders.sorted()
+                    .map(path -> new EventFolder(path, this))
+                    .filter(folder -> isName(folder.name()))
+                    .toList();
         } catch (IOException e) {
             onUnreadable.accept(
                     "The events in " + SystemText.name(root) + " cannot be listed (" + FileTrouble.reason(e) + ").");
@@ -140,19 +207,48 @@ public final class SavedEvents {
             if (fitting.size() == 1) {
                 return folder(fitting.get(0).name());
             }
-            throw new EventException(EventException.Kind.LOCAL, notFound(PlainText.line(typed), fitting, all));
+            throw new EventException(
+                    EventException.Kind.LOCAL,
+                    ofAnotherComputer(typed)
+                            .map(SavedEvents::notOurs)
+                            .orElseGet(() -> notFound(PlainText.line(typed), fitting, all)));
         });
+    }
+
+    /** Finds a folder like {@link #find}, or else another computer's, which the user says was moved here. */
+    public EventFolder findMoved(String typed) {
+        return ofAnotherComputer(typed).orElseGet(() -> find(typed));
+    }
+
+    /** Returns nothing if the user may mean one of this computer's own events. */
+    private Optional<EventFolder> ofAnotherComputer(String typed) {
+        boolean mayBeOwn = !Names.find(typed, all(message -> {}), one -> Stream.of(one.name(), one.title()))
+                .isEmpty();
+        List<EventFolder> fitting = mayBeOwn
+                ? List.of()
+                : Names.find(
+                        typed,
+                        ofOtherComputers(),
+                        one -> Stream.of(one.name(), one.read().title()));
+        return fitting.size() == 1 ? Optional.of(fitting.get(0)) : Optional.empty();
+    }
+
+    private static String notOurs(EventFolder folder) {
+        return "This computer has not joined '" + PlainText.line(folder.read().title()) + "'. The copy in your home"
+                + " folder belongs to " + folder.otherComputer() + ". Run this command there, or run"
+                + " 'gavel-node event join " + folder.name() + "' here. If you have moved that computer's files here,"
+                + " run 'gavel-node event resume " + folder.name() + " --moved'.";
     }
 
     private static String notFound(String typed, List<SavedEvent> fitting, List<SavedEvent> all) {
         if (!fitting.isEmpty()) {
-            return "Several events have the title '" + typed + "'. Name one of " + names(fitting) + ".";
+            return "Several events have the title '" + typed + "'. Name one of " + labels(fitting) + ".";
         }
         return "This computer knows no event '" + typed + "'. "
-                + (all.isEmpty() ? "Create or join one first." : "Join it first, or name one of " + names(all) + ".");
+                + (all.isEmpty() ? "Create or join one first." : "Join it first, or name one of " + labels(all) + ".");
     }
 
-    private static String names(List<SavedEvent> events) {
+    private static String labels(List<SavedEvent> events) {
         return events.stream().map(event -> label(event.title(), event.name())).collect(Collectors.joining(", "));
     }
 

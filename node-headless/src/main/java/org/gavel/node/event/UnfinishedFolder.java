@@ -4,10 +4,8 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.stream.Stream;
 import org.gavel.protocol.host.disk.FileNames;
 
 /**
@@ -27,20 +25,19 @@ final class UnfinishedFolder implements AutoCloseable {
     }
 
     static UnfinishedFolder create(EventFolder folder) throws IOException {
-        deleteAbandoned(folder.path().getParent());
+        deleteAbandoned(folder.siblings());
         folder.createDirectory();
         UnfinishedFolder created = new UnfinishedFolder(folder);
         created.lock();
         return created;
     }
 
-    static void deleteAbandoned(Path root) throws IOException {
-        List<Path> marked;
-        try (Stream<Path> folders = Files.isDirectory(root) ? Files.list(root) : Stream.empty()) {
-            marked = folders.filter(path -> Files.exists(path.resolve(MARK))).toList();
-        }
-        for (Path path : marked) {
-            UnfinishedFolder other = new UnfinishedFolder(new EventFolder(path));
+    static void deleteAbandoned(SavedEvents events) throws IOException {
+        List<EventFolder> marked = events.folders(message -> {}).stream()
+                .filter(folder -> Files.exists(folder.path().resolve(MARK)) && !folder.isOfAnotherComputer())
+                .toList();
+        for (EventFolder folder : marked) {
+            UnfinishedFolder other = new UnfinishedFolder(folder);
             if (other.lock()) {
                 other.close();
             } else {

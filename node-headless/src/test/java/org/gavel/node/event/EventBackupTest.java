@@ -373,9 +373,12 @@ class EventBackupTest {
     void shouldHoldASingleAuctionUntilItIsResumed() throws MalformedException {
         event = new SimulatedEvent(1);
         Laptop home = event.add();
-        String auction =
-                home.client("Robin").start(StartRequest.of("lamp", 120_000)).join().auctionId();
-        assertThat(home.client("Ada").bid(auction, 200_00, "").join().accepted()).isTrue();
+        String auction = home.client("Robin")
+                .start(StartRequest.of("lamp", 120_000))
+                .join()
+                .auctionId();
+        assertThat(home.client("Ada").bid(auction, 200_00, "").join().accepted())
+                .isTrue();
         RestorableEvent backup = saved(home);
 
         backup.pauseSales();
@@ -385,6 +388,7 @@ class EventBackupTest {
         spare.switchOn();
         event.world.run(300_000);
 
+        spare.client("Robin"); // The first client of a simulation has the seller's ID.
         AuctionHouse desk = spare.client("Kim");
         AuctionInfo waiting = desk.list().join().auctions().get(0);
         assertThat(waiting.status()).isEqualTo(AuctionStatus.BREAK);

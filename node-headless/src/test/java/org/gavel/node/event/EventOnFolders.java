@@ -56,7 +56,7 @@ final class EventOnFolders implements AutoCloseable {
     /** Adds a computer, and returns it once the event lists it. */
     Desk add() {
         int number = desks.size() + 1;
-        EventFolder folder = new EventFolder(home.resolve("desk-" + number).resolve(SETTINGS.cluster()));
+        EventFolder folder = new SavedEvents(home.resolve("desk-" + number), () -> "").folder(SETTINGS.cluster());
         ComputerRole role = number == 1 ? ComputerRole.CREATING : ComputerRole.JOINING;
         EventNetwork network = new EventNetwork("loopback", 4711, List.of());
         folder.create(new SavedEvent(SETTINGS.cluster(), "Fair", "€", role, new Uid(number), network, 0, 0), WORDS);

@@ -25,6 +25,7 @@ import org.gavel.node.cli.options.Settings;
 import org.gavel.node.cli.sale.SellCommand;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.runtime.NodeProblem;
+import org.gavel.node.runtime.storage.NodeDataDirectory;
 import org.gavel.protocol.host.udp.Wsl;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
@@ -86,13 +87,56 @@ class SavedEventsTest {
                 .isEqualTo(save("fair-2345", "Fête").read());
     }
 
+    private SavedEvents onMachine(String machine) {
+        return new SavedEvents(home.resolve("events"), () -> machine);
+    }
+
+    private static EventFolder saveFair(SavedEvents events, long computer) {
+        EventNetwork network = new EventNetwork("loopback", 4711, List.of());
+        EventFolder folder = events.folder("fair-2345");
+        folder.create(
+                new SavedEvent("fair-2345", "Fair", "£", ComputerRole.MEMBER, new Uid(computer), network, 5, 0), WORDS);
+        return folder;
+    }
+
+    @Test
+    void shouldGiveEachComputerOfOneHomeItsOwnFolder() {
+        EventFolder first = saveFair(onMachine("first"), 1);
+        SavedEvents second = onMachine("second");
+
+        assertThat(second.all(message -> {})).isEmpty();
+        assertThat(second.ofOtherComputers()).extracting(EventFolder::path).containsExactly(first.path());
+        assertThatThrownBy(() -> second.find("fair")).hasMessageContaining("belongs to another computer");
+        assertThat(second.findMoved("fair").path()).isEqualTo(first.path());
+
+        saveFair(second, 2);
+        assertThat(second.ofOtherComputers()).isEmpty();
+        assertThat(second.findMoved("fair").read().computer()).isEqualTo(new Uid(2));
+        assertThat(second.find("fair").name()).isEqualTo("fair-2345");
+        assertThat(onMachine("first").find("fair").read().computer()).isEqualTo(new Uid(1));
+
+        first.delete();
+        assertThat(second.find("fair").read().computer()).isEqualTo(new Uid(2));
+    }
+
+    @Test
+    void shouldGiveAFolderOfAnEarlierVersionToTheMachineOfItsNode() throws IOException {
+        EventFolder folder = saveFair(onMachine(""), 1);
+        Files.delete(folder.path().resolve("owner.json"));
+        NodeDataDirectory.open(folder.nodeData(), new NodeDataDirectory.Start(null, new Uid(1), 1, "first", false))
+                .close();
+
+        assertThat(onMachine("first").find("Fair").path()).isEqualTo(folder.path());
+        assertThat(onMachine("second").named("fair-2345")).isEmpty();
+    }
+
     @Test
     void shouldLetOnlyTheOwnerReadAnEvent() throws IOException {
         assumeTrue(home.getFileSystem().supportedFileAttributeViews().contains("posix"), "no POSIX permissions");
         Path folder = save("fair-2345", "Fair").path();
 
         try (Stream<Path> files = Files.walk(folder)) {
-            assertThat(files).hasSize(3).allSatisfy(file -> assertThat(
+            assertThat(files).hasSize(4).allSatisfy(file -> assertThat(
                             PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
                     .endsWith("------"));
         }

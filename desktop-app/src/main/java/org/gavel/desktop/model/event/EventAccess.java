@@ -31,6 +31,14 @@ public interface EventAccess {
      */
     List<KnownEvent> all(Consumer<String> onUnreadable);
 
+    /** An event that only another computer has stored in this user's home folder. */
+    record Elsewhere(KnownEvent event, String computer) {}
+
+    /** Returns those events. Only {@link #resumeCopy} acts on one. */
+    default List<Elsewhere> ofOtherComputers() {
+        return List.of();
+    }
+
     /** Returns the event with this name or title. */
     KnownEvent find(String name);
 

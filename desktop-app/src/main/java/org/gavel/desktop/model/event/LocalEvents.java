@@ -50,6 +50,20 @@ public final class LocalEvents implements EventAccess {
     }
 
     @Override
+    public List<Elsewhere> ofOtherComputers() {
+        List<Elsewhere> all = new ArrayList<>();
+        for (EventFolder folder : events.saved().ofOtherComputers()) {
+            try {
+                KnownEvent event = new KnownEvent(folder.read(), folder.passphrase(), "", false, List.of(), List.of());
+                all.add(new Elsewhere(event, folder.otherComputer()));
+            } catch (EventException e) {
+                continue; // Its own computer reports the damage.
+            }
+        }
+        return all;
+    }
+
+    @Override
     public KnownEvent find(String name) {
         return read(events.saved().find(name));
     }
@@ -101,7 +115,7 @@ public final class LocalEvents implements EventAccess {
 
     @Override
     public KnownEvent resumeCopy(String name) throws InterruptedException {
-        EventFolder folder = events.saved().find(name);
+        EventFolder folder = events.saved().findMoved(name);
         events.resume(folder, folder.read().network(), true);
         return read(folder);
     }

@@ -120,9 +120,9 @@ public final class BackupDialogs {
                 "The backup is open",
                 restored.backup().sentence(),
                 restored.backup()
-                        .saleSentences(sale -> sale.isSale()
-                                ? "click Resume on the sale's Clerk tab."
-                                : "select it on Sales and click Resume."));
+                        .saleSentences(
+                                sale -> "click Resume on the sale's Clerk tab.",
+                                item -> "select it on Sales and click Resume."));
     }
 
     /** Unlike a notice, this stays until it has been read. */

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.gavel.desktop.feed.FoundCluster;
+import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.desktop.model.event.KnownEvent;
 import org.gavel.protocol.text.PlainText;
 
@@ -24,15 +25,51 @@ sealed interface StartRow {
 
     boolean isOnThisComputer();
 
-    /** Lists the remembered events, and then whatever else has answered. */
-    static List<StartRow> of(List<KnownEvent> known, List<FoundCluster> found, LocalDate today) {
+    /**
+     * Lists the remembered events, whatever else has answered, and the copies of other computers that do not answer.
+     */
+    static List<StartRow> of(
+            List<KnownEvent> known, List<FoundCluster> found, List<EventAccess.Elsewhere> elsewhere, LocalDate today) {
         List<StartRow> rows = new ArrayList<>();
         known.forEach(event -> rows.add(new Remembered(event, today)));
         found.stream()
                 .filter(cluster -> known.stream().noneMatch(event -> event.name()
                         .equals(cluster.listing().name())))
                 .forEach(cluster -> rows.add(new Found(cluster)));
+        elsewhere.stream()
+                .filter(copy -> found.stream()
+                        .noneMatch(cluster ->
+                                cluster.listing().name().equals(copy.event().name())))
+                .forEach(copy -> rows.add(new OfAnotherComputer(copy)));
         return rows;
+    }
+
+    /** An event in the home folder that belongs to another computer. The folder is shared, or was moved here. */
+    record OfAnotherComputer(EventAccess.Elsewhere copy) implements StartRow {
+        @Override
+        public String title() {
+            return PlainText.line(copy.event().saved().title());
+        }
+
+        @Override
+        public String description() {
+            return "This copy belongs to " + copy.computer() + ". Resume the event there, and then join it here.";
+        }
+
+        @Override
+        public String verb() {
+            return "Moved here?";
+        }
+
+        @Override
+        public boolean isEvent() {
+            return true;
+        }
+
+        @Override
+        public boolean isOnThisComputer() {
+            return true;
+        }
     }
 
     /** An event that this computer has hosted or joined. */

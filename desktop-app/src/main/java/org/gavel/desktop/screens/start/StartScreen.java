@@ -64,6 +64,7 @@ public final class StartScreen {
     private final List<Address> typedPeers = new ArrayList<>();
     private final Map<KeyCode, Button> keys = new EnumMap<>(KeyCode.class);
     private List<KnownEvent> known = List.of();
+    private List<EventAccess.Elsewhere> elsewhere = List.of();
     private boolean listing;
     private List<StartRow> shown;
     private long searchedAtNs;
@@ -161,11 +162,13 @@ public final class StartScreen {
     private void listEvents(EventAccess events) {
         listing = true;
         List<String> troubles = new ArrayList<>();
-        Background.call(() -> events.all(troubles::add))
+        record Listed(List<KnownEvent> own, List<EventAccess.Elsewhere> others) {}
+        Background.call(() -> new Listed(events.all(troubles::add), events.ofOtherComputers()))
                 .whenCompleteAsync(
                         (all, failure) -> {
                             listing = false;
-                            known = failure == null ? all : known;
+                            known = failure == null ? all.own() : known;
+                            elsewhere = failure == null ? all.others() : elsewhere;
                             unreadable.setText(
                                     failure == null ? String.join("\n", troubles) : Failures.message(failure));
                             Visibility.show(!unreadable.getText().isEmpty(), unreadable);
@@ -201,7 +204,8 @@ public final class StartScreen {
     }
 
     private void show() {
-        List<StartRow> rows = StartRow.of(known, found.all(), desk.clock().today());
+        List<StartRow> rows =
+                StartRow.of(known, found.all(), elsewhere, desk.clock().today());
         boolean hasNetwork = !binds.equals(List.of(FeedSettings.LOOPBACK));
         Visibility.show(hasNetwork, networkCard);
         Visibility.show(
@@ -248,6 +252,9 @@ public final class StartScreen {
         } else if (row instanceof StartRow.Remembered one) {
             open.setOnAction(event -> open(one.event()));
             addKey(KeyCode.R, open);
+        } else if (row instanceof StartRow.OfAnotherComputer one) {
+            open.setDisable(desk.readOnly());
+            open.setOnAction(event -> dialogs().resumeRestored(one.copy().event()));
         }
         HBox box = new HBox(icon, words, open);
         if (row instanceof StartRow.Remembered one && !desk.readOnly()) {

@@ -1,12 +1,12 @@
 package org.gavel.node.cli.event;
 
 import java.nio.file.Path;
+import java.util.function.UnaryOperator;
 import org.gavel.node.event.BackupRestorer;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventNetwork;
 import org.gavel.node.event.Events;
 import org.gavel.node.event.RestoredBackup;
-import org.gavel.node.server.recovery.RestorableEvent;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -45,13 +45,11 @@ final class RestoreCommand extends EventCommand {
                                 sale -> Json.object(
                                         "auctionId", sale.id(), "title", sale.title(), "paused", sale.paused()))),
                 backup.sentence());
-        backup.saleSentences(sale -> advice(sale, backup.name())).forEach(context.lines()::err);
-    }
-
-    private static String advice(RestorableEvent.OpenSale sale, String event) {
-        return "run 'gavel-node clerk " + sale.id() + " resume --event " + event + "'."
-                + (sale.isSale()
-                        ? " If you are not its clerk yet, first run that command with 'desk' in place of 'resume'."
-                        : "");
+        UnaryOperator<String> resume = id -> "run 'gavel-node clerk " + id + " resume --event " + backup.name() + "'.";
+        backup.saleSentences(
+                        sale -> resume.apply(sale)
+                                + " If you are not its clerk yet, first run that command with 'desk' in place of 'resume'.",
+                        resume)
+                .forEach(context.lines()::err);
     }
 }

@@ -25,7 +25,11 @@ abstract class SavedEventCommand extends EventCommand {
 
     @Override
     final void run(Events events) throws InterruptedException {
-        run(events, events.saved().find(name));
+        run(events, find(events));
+    }
+
+    EventFolder find(Events events) {
+        return events.saved().find(name);
     }
 
     abstract void run(Events events, EventFolder folder) throws InterruptedException;
@@ -41,6 +45,11 @@ abstract class SavedEventCommand extends EventCommand {
 
         @Mixin
         NetworkOptions where;
+
+        @Override
+        EventFolder find(Events events) {
+            return moved ? events.saved().findMoved(name) : super.find(events);
+        }
 
         @Override
         void run(Events events, EventFolder folder) throws InterruptedException {
