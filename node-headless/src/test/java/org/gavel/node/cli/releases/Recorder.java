@@ -5,10 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Records a released jar. The arguments are the jar, and then the folders or files to record into. */
@@ -25,36 +21,10 @@ public final class Recorder extends ScriptRunner {
         for (String argument : List.of(args).subList(1, args.length)) {
             try (Stream<Path> files = Files.walk(Path.of(argument))) {
                 for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                    Files.write(file, record(jar, file));
+                    Files.write(file, recordScript(jar, file));
                 }
             }
         }
-    }
-
-    private static List<String> record(Path jar, Path file) throws Exception {
-        return switch (file.getFileName().toString()) {
-            case Declarations.OPTIONS ->
-                union(Files.readAllLines(file), Declarations.options(Declarations.loader(jar)));
-            case Declarations.SIGNATURES ->
-                union(Files.readAllLines(file), Declarations.clientSignatures(Declarations.loader(jar)));
-            default -> recordScript(jar, file);
-        };
-    }
-
-    /** Merges two lists of headings with indented members, because one file holds what any release has declared. */
-    private static List<String> union(List<String> earlier, List<String> added) {
-        Map<String, Set<String>> members = new TreeMap<>();
-        Set<String> current = null;
-        for (String line : Stream.concat(earlier.stream(), added.stream()).toList()) {
-            if (line.startsWith(" ")) {
-                current.add(line);
-            } else {
-                current = members.computeIfAbsent(line, heading -> new TreeSet<>());
-            }
-        }
-        return members.entrySet().stream()
-                .flatMap(one -> Stream.concat(Stream.of(one.getKey()), one.getValue().stream()))
-                .toList();
     }
 
     private static List<String> recordScript(Path jar, Path file) throws Exception {

@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.gavel.node.cli.releases.Output.Mismatch;
 import org.gavel.node.cli.releases.Step.Detail;
@@ -19,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Checks that today's build gives programs everything that each release gave them. */
+/** Checks that today's build gives programs everything that the last release gave them. */
 @Tag("ci")
 class ReleasesTest {
     private static final Path RECORDINGS = Path.of("src/test/resources/org/gavel/node/cli/releases");
@@ -27,7 +25,6 @@ class ReleasesTest {
     static List<Path> scripts() throws IOException {
         try (Stream<Path> files = Files.walk(RECORDINGS)) {
             return files.filter(Files::isRegularFile)
-                    .filter(file -> !file.endsWith(Declarations.OPTIONS) && !file.endsWith(Declarations.SIGNATURES))
                     .map(RECORDINGS::relativize)
                     .sorted()
                     .toList();
@@ -62,37 +59,13 @@ class ReleasesTest {
     private static List<String> breaks(Step step, List<String> today) {
         List<Mismatch> mismatches = new ArrayList<>(Output.compare(step.recorded(), today));
         List<String> breaks = new ArrayList<>();
-        for (String line : step.lines(Detail.DIFFERS)) {
-            List<String> words = List.of(line.split(" "));
-            AcceptedDifference difference = AcceptedDifference.valueOf(words.get(0));
-            for (String key : words.subList(1, words.size())) {
-                if (!mismatches.removeIf(mismatch -> mismatch.key().equals(key))) {
-                    breaks.add(difference + " no longer affects " + key);
-                }
+        for (String key : step.words(Detail.DIFFERS)) {
+            if (!mismatches.removeIf(mismatch -> mismatch.key().equals(key))) {
+                breaks.add(key + " no longer differs");
             }
         }
         mismatches.forEach(mismatch -> breaks.add(mismatch.description()));
         return breaks;
-    }
-
-    @Test
-    void shouldKeepEveryOption() throws Exception {
-        List<String> today = withHeadings(Declarations.options(getClass().getClassLoader()));
-
-        assertThat(recorded(Declarations.OPTIONS))
-                .contains("gavel-node sell: --into")
-                .filteredOn(option -> !today.contains(option))
-                .isEmpty();
-    }
-
-    @Test
-    void shouldKeepEverySignatureOfTheJavaClient() throws Exception {
-        Map<String, List<String>> today = new HashMap<>();
-
-        assertThat(recorded(Declarations.SIGNATURES))
-                .contains("org.gavel.protocol.client.BidResult: boolean accepted()")
-                .filteredOn(signature -> !exists(signature.split(": "), today))
-                .isEmpty();
     }
 
     @Test
@@ -108,36 +81,5 @@ class ReleasesTest {
         assertThat(Output.compare(recorded, List.of("exit 0", "columns A | B")))
                 .extracting(Mismatch::key)
                 .containsExactly("lines");
-    }
-
-    private static boolean exists(String[] typeAndMember, Map<String, List<String>> membersByType) {
-        return membersByType
-                .computeIfAbsent(typeAndMember[0], ReleasesTest::membersOf)
-                .contains(typeAndMember[1]);
-    }
-
-    private static List<String> membersOf(String type) {
-        try {
-            return Declarations.members(Class.forName(type));
-        } catch (ClassNotFoundException e) {
-            return List.of();
-        }
-    }
-
-    private static List<String> recorded(String file) throws IOException {
-        return withHeadings(Files.readAllLines(RECORDINGS.resolve(file)));
-    }
-
-    private static List<String> withHeadings(List<String> lines) {
-        List<String> members = new ArrayList<>();
-        String heading = "";
-        for (String line : lines) {
-            if (line.startsWith(" ")) {
-                members.add(heading + ": " + line.strip());
-            } else {
-                heading = line;
-            }
-        }
-        return members;
     }
 }

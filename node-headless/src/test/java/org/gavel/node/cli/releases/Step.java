@@ -47,7 +47,7 @@ record Step(List<String> source, List<String> recorded) {
         OMIT("omit"),
         /** Sorts output whose order means nothing. */
         SORT("sort"),
-        /** Names an {@link AcceptedDifference}, and then the fields or kinds of line that it affects. */
+        /** Names the fields or kinds of line that have changed on purpose, with an upgrade step in the changelog. */
         DIFFERS("differs");
 
         private final String word;

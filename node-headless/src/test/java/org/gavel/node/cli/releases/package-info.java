@@ -1,5 +1,5 @@
 /**
- * Replays what scripts got from released jars against today's build. Each release has a folder of recordings, whose
- * format {@link org.gavel.node.cli.releases.Step} describes, and lists of its options and of its Java signatures.
+ * Replays what scripts got from the last released jar against today's build. The recordings are in a folder named after
+ * that release's commit, and {@link org.gavel.node.cli.releases.Step} describes their format.
  */
 package org.gavel.node.cli.releases;
