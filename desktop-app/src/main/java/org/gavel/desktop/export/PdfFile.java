@@ -58,7 +58,7 @@ public final class PdfFile {
                 .append(table)
                 .append("\n%%EOF\n");
         out.writeBytes(ascii(end.toString()));
-        AtomicFile.writeDocument(file, out::writeTo);
+        AtomicFile.writePublicDocument(file, out::writeTo);
     }
 
     private static void page(ByteArrayOutputStream out, List<Integer> offsets, PackedPicture picture) {

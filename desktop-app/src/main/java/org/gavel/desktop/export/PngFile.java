@@ -25,7 +25,7 @@ public final class PngFile {
 
     /** @throws IOException if the file cannot be written */
     public static void write(PackedPicture picture, Path file) throws IOException {
-        AtomicFile.writeDocument(file, out -> {
+        AtomicFile.writePublicDocument(file, out -> {
             out.write(SIGNATURE);
             ByteArrayOutputStream header = new ByteArrayOutputStream();
             DataOutputStream fields = new DataOutputStream(header);

@@ -36,10 +36,10 @@ public final class AtomicFile {
         replace(file, temporary, out -> out.write(text.getBytes(StandardCharsets.UTF_8)), disk);
     }
 
-    /** Writes a file that people share. It keeps its permissions, or gets those of any new file. */
+    /** Writes a file that a user has asked for. Only its owner can read it, whatever an earlier file allowed. */
     public static void writeDocument(Path named, byte[] content) throws IOException {
-        Path file = target(named);
-        writeDocument(file, UnfinishedFiles.beside(file), out -> out.write(content));
+        Path file = writableTarget(named);
+        replace(file, PrivateFiles.create(UnfinishedFiles.beside(file)), out -> out.write(content), Fsync.SYSTEM);
     }
 
     /**
@@ -47,18 +47,14 @@ public final class AtomicFile {
      * removed when the program is interrupted, or after a crash by the next such write in its folder.
      */
     public static void writeDocument(Path named, Content content) throws IOException {
-        Path file = target(named);
-        Path temporary = UnfinishedFiles.beside(file);
-        UnfinishedFiles.removeAbandoned(temporary.getParent());
-        temporary.toFile().deleteOnExit();
-        writeDocument(file, temporary, content);
+        Path file = writableTarget(named);
+        replace(file, PrivateFiles.create(removableBeside(file)), content, Fsync.SYSTEM);
     }
 
-    private static void writeDocument(Path file, Path temporary, Content content) throws IOException {
-        if (Files.exists(file) && !Files.isWritable(file)) {
-            throw new AccessDeniedException(file.toString());
-        }
-        Files.createFile(temporary);
+    /** Writes a file that anybody may see, such as a poster. It keeps its permissions, or gets those of any new file. */
+    public static void writePublicDocument(Path named, Content content) throws IOException {
+        Path file = writableTarget(named);
+        Path temporary = Files.createFile(removableBeside(file));
         try {
             if (Files.exists(file)) {
                 Files.setPosixFilePermissions(temporary, Files.getPosixFilePermissions(file));
@@ -67,6 +63,21 @@ public final class AtomicFile {
             // Windows and memory sticks have no such permissions.
         }
         replace(file, temporary, content, Fsync.SYSTEM);
+    }
+
+    private static Path removableBeside(Path file) {
+        Path temporary = UnfinishedFiles.beside(file);
+        UnfinishedFiles.removeAbandoned(temporary.getParent());
+        temporary.toFile().deleteOnExit();
+        return temporary;
+    }
+
+    private static Path writableTarget(Path named) throws IOException {
+        Path file = target(named);
+        if (Files.exists(file) && !Files.isWritable(file)) {
+            throw new AccessDeniedException(file.toString());
+        }
+        return file;
     }
 
     private static Path target(Path named) throws IOException {

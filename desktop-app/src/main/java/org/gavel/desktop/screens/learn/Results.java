@@ -56,7 +56,8 @@ final class Results {
     void save(Desk desk, String student, LocalDate date) {
         List<Attempt> made = List.copyOf(attempts);
         SaveDialog.Writing writing = file -> {
-            AtomicFile.writeDocument(file, page(made, student, date).getBytes(StandardCharsets.UTF_8));
+            AtomicFile.writePublicDocument(
+                    file, out -> out.write(page(made, student, date).getBytes(StandardCharsets.UTF_8)));
             return Notice.of("Results saved", "Open " + file + " in a browser to print it, or hand in the file.");
         };
         SaveDialog.ask(

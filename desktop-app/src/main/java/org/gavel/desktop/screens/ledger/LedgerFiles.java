@@ -98,7 +98,8 @@ public final class LedgerFiles {
             writePage(
                     file,
                     () -> PaddleCards.html(words, title, cards),
-                    List.of("the cards have no QR codes, because this app is read-only"));
+                    List.of("the cards have no QR codes, because this app is read-only"),
+                    ExportFile.Readers.OWNER);
         } else {
             desk.feeds().withClerkName(write);
         }
@@ -139,7 +140,8 @@ public final class LedgerFiles {
                                 page::html,
                                 page.notes().stream()
                                         .map(note -> note.equals(CardPage.NO_WEB_NODE) ? noCodes : note)
-                                        .toList()))
+                                        .toList(),
+                                page.readers()))
                         .thenAcceptAsync(
                                 written -> {
                                     if (written
@@ -193,7 +195,8 @@ public final class LedgerFiles {
                                         phones.directory().urls()),
                         1,
                         1,
-                        List.of(CardPage.addressNote(links))));
+                        List.of(CardPage.addressNote(links)),
+                        ExportFile.Readers.ANYBODY));
         choose("Save the poster", "poster.html", file -> writeCards(file, poster, phones.links()), pageFilter());
     }
 
@@ -243,16 +246,16 @@ public final class LedgerFiles {
     }
 
     private void page(String title, String name, Supplier<String> html) {
-        choose(title, name + ".html", file -> writePage(file, html, List.of()), pageFilter());
+        choose(title, name + ".html", file -> writePage(file, html, List.of(), ExportFile.Readers.OWNER), pageFilter());
     }
 
     private static ExtensionFilter pageFilter() {
         return new ExtensionFilter("Web page", "*.html");
     }
 
-    private CompletableFuture<Boolean> writePage(Path file, Supplier<String> html, List<String> notes) {
+    private CompletableFuture<Boolean> writePage(Path file, Supplier<String> html, List<String> notes, ExportFile.Readers readers) {
         return SaveDialog.save(desk, file, NOT_SAVED, target -> {
-            ExportFile.writePage(target, html.get());
+            ExportFile.writePage(target, html.get(), readers);
             String more =
                     notes.stream().map(note -> " " + LedgerModel.sentence(note)).collect(Collectors.joining());
             return Notice.of("Saved", "Open " + target + " in a browser to print it." + more)

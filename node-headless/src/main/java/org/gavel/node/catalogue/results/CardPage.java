@@ -26,7 +26,7 @@ import org.gavel.protocol.web.WebDirectory;
  * @param codes the number of cards that have a QR code
  * @param notes clauses for the organiser, which say why codes are missing or what to know about them
  */
-public record CardPage(String html, int cards, int codes, List<String> notes) {
+public record CardPage(String html, int cards, int codes, List<String> notes, ExportFile.Readers readers) {
     public static final String NO_WEB_NODE = "the cards have no QR codes, because no node serves phones; "
             + "start one with 'gavel-node node --web 8080', and save the cards again";
     /** A note names at most this many paddles. */
@@ -56,7 +56,8 @@ public record CardPage(String html, int cards, int codes, List<String> notes) {
                 html,
                 cards,
                 web.isPresent() ? cards : 0,
-                Stream.concat(Stream.of(codes), photos.note().stream()).toList());
+                Stream.concat(Stream.of(codes), photos.note().stream()).toList(),
+                ExportFile.Readers.ANYBODY);
     }
 
     /**
@@ -89,7 +90,7 @@ public record CardPage(String html, int cards, int codes, List<String> notes) {
 
     private static CardPage withoutCodes(
             GuestLanguage words, String eventTitle, List<PaddleCards.Card> cards, String why) {
-        return new CardPage(PaddleCards.html(words, eventTitle, cards), cards.size(), 0, List.of(why));
+        return new CardPage(PaddleCards.html(words, eventTitle, cards), cards.size(), 0, List.of(why), ExportFile.Readers.OWNER);
     }
 
     private static CardPage withCodes(
@@ -114,7 +115,8 @@ public record CardPage(String html, int cards, int codes, List<String> notes) {
                 PaddleCards.html(words, eventTitle, cards, byPaddle, web),
                 cards.size(),
                 cards.size() - without.size(),
-                notes);
+                notes,
+                ExportFile.Readers.OWNER);
     }
 
     /** Says where printed codes lead, and what keeps them working. */

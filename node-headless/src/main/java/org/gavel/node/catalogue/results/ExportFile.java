@@ -54,15 +54,25 @@ public final class ExportFile {
         }
     }
 
-    /** Saves a page. A failure leaves an earlier file as it was. */
-    public static void writePage(Path file, String html) throws IOException {
-        Kind.PAGE.check(file);
-        write(file, html.getBytes(StandardCharsets.UTF_8));
+    /** Who may read a saved file. */
+    public enum Readers {
+        /** The file holds contacts, codes or bills. */
+        OWNER,
+        /** The file is made to be put up in the room. */
+        ANYBODY
     }
 
-    static void write(Path file, byte[] content) throws IOException {
+    /** Saves a page. A failure leaves an earlier file as it was. */
+    public static void writePage(Path file, String html, Readers readers) throws IOException {
+        Kind.PAGE.check(file);
+        write(file, html.getBytes(StandardCharsets.UTF_8), readers);
+    }
+
+    static void write(Path file, byte[] content, Readers readers) throws IOException {
         if (isStream(file)) {
             Files.write(file, content, StandardOpenOption.WRITE, StandardOpenOption.APPEND);
+        } else if (readers == Readers.ANYBODY) {
+            AtomicFile.writePublicDocument(file, out -> out.write(content));
         } else {
             AtomicFile.writeDocument(file, content);
         }
@@ -79,7 +89,8 @@ public final class ExportFile {
         for (int number = 1; ; number++) {
             Path copy = file.resolveSibling(file.getFileName() + "." + number + ".bak");
             if (!Files.exists(copy, LinkOption.NOFOLLOW_LINKS)) {
-                return Files.copy(file, copy);
+                AtomicFile.writeDocument(copy, Files.readAllBytes(file));
+                return copy;
             }
         }
     }

@@ -70,7 +70,8 @@ public final class ResultsFile {
     /** Writes a report as a workbook or as CSV. A failure leaves an earlier file as it was. */
     public static void write(Path file, Report report, BidsSheet bids, Locale region) throws IOException {
         ExportFile.Kind.SPREADSHEET.check(file);
-        ExportFile.write(file, ExportFile.endsWith(file, ".xlsx") ? workbook(report, bids) : csv(report, region));
+        byte[] content = ExportFile.endsWith(file, ".xlsx") ? workbook(report, bids) : csv(report, region);
+        ExportFile.write(file, content, ExportFile.Readers.OWNER);
     }
 
     static boolean isStartOfCsv(String head) {

@@ -10,6 +10,7 @@ import java.nio.file.StandardOpenOption;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.text.FileTrouble;
+import org.gavel.node.text.PrivateFiles;
 import org.gavel.node.text.SavedText;
 import org.gavel.node.text.SystemText;
 import org.gavel.node.verification.linearizability.HistoryRecorder;
@@ -23,7 +24,7 @@ public final class HistoryFile {
         String name = as + "-" + ProcessHandle.current().pid() + "-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
         try {
             endLastLine(file);
-            return new HistoryRecorder(Files.newBufferedWriter(file, StandardCharsets.UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND),
+            return new HistoryRecorder(Files.newBufferedWriter(PrivateFiles.createOrRestrict(file), StandardCharsets.UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND),
                     () -> System.currentTimeMillis() * 1_000, name, true);
         } catch (IOException e) {
             throw new CliException(ExitCode.USAGE, "the history " + SystemText.name(file) + " cannot be written (" + FileTrouble.reason(e) + ")", e);

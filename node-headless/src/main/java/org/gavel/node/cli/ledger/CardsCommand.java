@@ -101,7 +101,7 @@ public final class CardsCommand extends PersonalCommand {
 
     /** Saves a page, and returns its notes. */
     private List<String> save(Path file, String noun, CardPage page) {
-        files.save(context, file, () -> ExportFile.writePage(file, page.html()));
+        files.save(context, file, () -> ExportFile.writePage(file, page.html(), page.readers()));
         out(
                 Json.object(
                         "file", SystemText.name(file),

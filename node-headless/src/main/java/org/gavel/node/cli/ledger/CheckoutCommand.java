@@ -246,7 +246,7 @@ public final class CheckoutCommand extends EntryCommand {
     private void save(AuctionHouse house, Ledger ledger, List<Bill> bills) {
         if (page != null) {
             String html = BillsPage.html(ledger, await(house.webDirectory()).event(), bills, LocalDate.now());
-            files.save(context, page, ledger, () -> ExportFile.writePage(page, html));
+            files.save(context, page, ledger, () -> ExportFile.writePage(page, html, ExportFile.Readers.OWNER));
         }
     }
 }

@@ -105,7 +105,7 @@ public final class ResultsCommand extends PersonalCommand {
         if (bills != null) {
             String page =
                     BillsPage.html(ledger, await(house.webDirectory()).event(), billsToPrint(ledger), LocalDate.now());
-            files.save(context, bills, ledger, () -> ExportFile.writePage(bills, page));
+            files.save(context, bills, ledger, () -> ExportFile.writePage(bills, page, ExportFile.Readers.OWNER));
         }
         return ExitCode.DONE;
     }

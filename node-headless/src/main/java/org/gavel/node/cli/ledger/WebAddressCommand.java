@@ -94,7 +94,7 @@ public final class WebAddressCommand extends PersonalCommand {
             String page = new ScanPoster(
                             words, await(house.ledger()).title(), target.title(), directory, wifiCode(directory))
                     .html(link, links.url(), living);
-            files.save(context, poster, () -> ExportFile.writePage(poster, page));
+            files.save(context, poster, () -> ExportFile.writePage(poster, page, ExportFile.Readers.ANYBODY));
             await(PrintedAddress.record(house, links));
         }
         if (json()) {

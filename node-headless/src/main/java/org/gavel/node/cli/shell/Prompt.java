@@ -3,7 +3,6 @@ package org.gavel.node.cli.shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.command.ShellSyntax;
 import org.gavel.node.cli.options.ClientOptions;
@@ -12,6 +11,7 @@ import org.gavel.node.cli.output.Lines;
 import org.gavel.node.cli.output.StandardStream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.identity.IdentityFile;
+import org.gavel.node.text.PrivateFiles;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.Computer;
@@ -56,11 +56,10 @@ record Prompt(ShellSyntax syntax, CommandContext context, ClientOptions options,
     private Path historyFile() {
         Path file = IdentityFile.directory(context.environment(), Computer.Platform.current(), SystemText.home()).resolve("history");
         try {
-            if (Files.isRegularFile(file)) {
-                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
-            }
-        } catch (IOException | UnsupportedOperationException e) {
-            LoggerFactory.getLogger(Prompt.class).debug("the history keeps its permissions", e);
+            Files.createDirectories(file.getParent());
+            PrivateFiles.createOrRestrict(file);
+        } catch (IOException e) {
+            LoggerFactory.getLogger(Prompt.class).debug("the history cannot be saved", e);
         }
         return file;
     }

@@ -15,6 +15,7 @@ import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.text.FileTrouble;
+import org.gavel.node.text.PrivateFiles;
 import org.gavel.node.text.SavedText;
 import org.gavel.node.text.SystemText;
 import org.gavel.node.verification.linearizability.AuctionVerdict;
@@ -116,7 +117,7 @@ public final class CheckHistoryCommand implements Callable<Integer> {
             return;
         }
         try {
-            Files.writeString(drawing, SvgDrawing.of(wrong.auction(), wrong.contradiction()));
+            Files.writeString(PrivateFiles.createOrRestrict(drawing), SvgDrawing.of(wrong.auction(), wrong.contradiction()));
         } catch (IOException e) {
             throw new CliException(ExitCode.USAGE, "the drawing " + SystemText.name(drawing) + " cannot be written (" + FileTrouble.reason(e) + ")", e);
         }
