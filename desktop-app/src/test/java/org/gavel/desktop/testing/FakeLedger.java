@@ -14,6 +14,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.EntryRules;
+import org.gavel.protocol.ledger.Gap;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.SaleResult;
@@ -53,6 +54,11 @@ public final class FakeLedger {
         }
         entries.add(new LedgerEntry(entries.size() + 1, new Uid(7), "mika", 0, reason, change));
         return ledger();
+    }
+
+    /** Makes every ledger from now on one that a node without a quorum has sent. */
+    public void loseQuorum() {
+        ledger = ledger.withGaps(List.of(Gap.ofAll("The event is paused, so what was entered last may be missing.")));
     }
 
     /** Makes all requests fail with this message, or succeed again if it is null. */

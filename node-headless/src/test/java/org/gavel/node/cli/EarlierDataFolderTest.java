@@ -64,11 +64,12 @@ class EarlierDataFolderTest {
         world.restart(load("be0d8d2", "f5c4de0ea28aeea7"), true, true);
         program.opener = new SimulatedHouse(world, () -> true)::open;
 
-        List<JsonObject> results = run("results");
-        results.forEach(result -> List.of("paddle", "currency").forEach(result::remove));
+        List<JsonObject> results = run(5, "results");
+        assertThat(results).allMatch(result -> result.get("incomplete").getAsBoolean());
+        results.forEach(result -> List.of("paddle", "currency", "incomplete").forEach(result::remove));
         assertThat(results).hasSize(3).containsExactlyInAnyOrderElementsOf(printed("be0d8d2/results.jsonl"));
 
-        run("checkout", "47");
+        run(5, "checkout", "47");
         assertThat(program.out).singleElement().asString().contains("Anna Berger", "EUR", "\"owedCents\":10125");
     }
 
@@ -302,10 +303,14 @@ class EarlierDataFolderTest {
     }
 
     private List<JsonObject> run(String... command) {
+        return run(0, command);
+    }
+
+    private List<JsonObject> run(int exitCode, String... command) {
         program.out.clear();
         String[] arguments =
                 Stream.concat(Stream.of(command), Stream.of("--json")).toArray(String[]::new);
-        assertThat(program.run(arguments)).as("%s", program.err).isZero();
+        assertThat(program.run(arguments)).as("%s", program.err).isEqualTo(exitCode);
         return parse(program.out);
     }
 

@@ -89,7 +89,7 @@ class LeftoverNodeTest {
         slow = List.of();
         long startMs = world.nowMs();
 
-        assertThat(run("results")).contains("tester");
+        assertThat(run(5, "results")).contains("tester");
         assertThat(world.nowMs() - startMs).isLessThan(1_000);
         assertThat(program.err).containsExactly(ALONE);
     }
@@ -101,7 +101,7 @@ class LeftoverNodeTest {
 
         for (String read : List.of("ledger", "results", "checkout", "guests", "list", "status", "sale evening-1")) {
             for (String command : List.of(read, read + " --json")) {
-                run(command);
+                run(read.equals("list") || read.equals("status") ? 0 : 5, command);
                 assertThat(program.err).as(command).containsOnlyOnce(ALONE);
             }
         }
@@ -114,7 +114,7 @@ class LeftoverNodeTest {
         real.subList(1, 5).forEach(node -> node.host().powerOff());
         world.run(30_000);
 
-        run("results");
+        run(5, "results");
 
         assertThat(program.err)
                 .hasSize(2)
@@ -180,11 +180,15 @@ class LeftoverNodeTest {
     }
 
     private String run(String command) {
+        return run(0, command);
+    }
+
+    private String run(int exitCode, String command) {
         program.out.clear();
         program.err.clear();
         assertThat(program.run(command.split(" ")))
                 .as("%s: %s", command, program.err)
-                .isZero();
+                .isEqualTo(exitCode);
         return String.join("\n", program.out);
     }
 }

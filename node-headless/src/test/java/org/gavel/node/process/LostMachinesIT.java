@@ -46,7 +46,7 @@ class LostMachinesIT {
             nodes.set(0, startNew(cluster, "empty0"));
             nodes.set(1, startNew(cluster, "empty1"));
             cluster.awaitSettled(2);
-            assertThat(clara.run("results").err()).contains("This cluster is new");
+            assertThat(clara.attempt("results").err()).contains("This cluster is new");
             for (int i = 2; i < NODES; i++) {
                 nodes.set(i, cluster.processes().start(nodes.get(i).launch()));
             }

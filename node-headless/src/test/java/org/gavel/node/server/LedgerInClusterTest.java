@@ -18,6 +18,7 @@ import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
+import org.gavel.protocol.ledger.Gap;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.testing.TestSeed;
@@ -180,8 +181,8 @@ class LedgerInClusterTest {
         nodes.forEach(node -> node.host.powerOff());
         cluster.restartWithDisk(nodes.get(0));
         cluster.run(20_000);
-        Ledger warned = paid.withGaps(List.of(
-                "The cluster is read-only, with 1 of 7 nodes responding, so what was entered last may be missing."));
+        Ledger warned = paid.withGaps(List.of(Gap.ofAll(
+                "The cluster is read-only, with 1 of 7 nodes responding, so what was entered last may be missing.")));
         assertThat(read(cluster.bidder("alone"))).isEqualTo(warned);
         assertThat(read(dora)).isEqualTo(warned);
     }

@@ -37,11 +37,18 @@ public record HistoryPage(
         /** Another replica has sent it, which may be behind. */
         PROVISIONAL,
         /** The auction is over, so only late attempts can be added. */
-        OVER
+        OVER,
+        /** The auction is over, but the node that has sent it has no quorum, and may lack corrections. */
+        UNCONFIRMED
     }
 
     public HistoryPage {
         lines = List.copyOf(lines);
+    }
+
+    /** Returns true if bids or corrections may be missing. {@link HistoryWords#gaps} says why. */
+    public boolean isIncomplete() {
+        return !HistoryWords.gaps(this).isEmpty();
     }
 
     /** Returns these lines followed by those of a later page of the same revision. */

@@ -95,6 +95,9 @@ public final class HistoryWords {
         if (page.status() == HistoryPage.Status.PROVISIONAL) {
             gaps.add("The auctioneer does not answer, so the latest bids may be missing.");
         }
+        if (page.status() == HistoryPage.Status.UNCONFIRMED) {
+            gaps.add("The cluster has no quorum, so the latest corrections may be missing.");
+        }
         return gaps;
     }
 

@@ -245,6 +245,12 @@ public final class Changes {
                 .filter(one -> one.balanceCents() != 0)
                 .map(one -> new Amount(one.balanceCents(), one.currency()))
                 .toList();
+        if (due.isEmpty() && ledger.isIncomplete()) {
+            throw new LedgerException(
+                    Kind.NOTHING_TO_DO,
+                    "the bill of " + guest.label() + " may be incomplete, so the amount due is unknown. "
+                            + ledger.gaps().get(0));
+        }
         if (due.isEmpty()) {
             boolean paid = bills.stream().anyMatch(one -> !one.payments().isEmpty());
             throw new LedgerException(
@@ -255,7 +261,7 @@ public final class Changes {
     }
 
     private Change payment(Guest guest, PaymentMethod method, List<Amount> amounts) {
-        if (!ledger.gaps().isEmpty() && amounts.stream().anyMatch(one -> one.cents() < 0)) {
+        if (ledger.isIncomplete() && amounts.stream().anyMatch(one -> one.cents() < 0)) {
             throw new LedgerException(
                     Kind.INVALID,
                     guest.label() + " may have paid for lots that are missing from the "

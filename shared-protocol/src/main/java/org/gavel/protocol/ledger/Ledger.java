@@ -29,13 +29,13 @@ public final class Ledger {
     private final List<SaleResult> sales;
     private final List<LedgerEntry> entries;
     private final List<CheckedIn> checkedIn;
-    private final List<String> gaps;
+    private final List<Gap> gaps;
     private final Set<Integer> reversed;
     private final Billing billing;
     /** The result of {@link #unmerged}, once it has been asked for. */
     private volatile Ledger unmerged;
 
-    private Ledger(List<SaleResult> sales, List<LedgerEntry> entries, List<CheckedIn> checkedIn, List<String> gaps) {
+    private Ledger(List<SaleResult> sales, List<LedgerEntry> entries, List<CheckedIn> checkedIn, List<Gap> gaps) {
         this.checkedIn = List.copyOf(checkedIn);
         this.gaps = List.copyOf(gaps);
         this.sales = List.copyOf(sales);
@@ -56,7 +56,7 @@ public final class Ledger {
             List<CheckedIn> checkedIn,
             Set<Integer> reversed,
             Billing billing,
-            List<String> gaps) {
+            List<Gap> gaps) {
         this.sales = sales;
         this.checkedIn = List.copyOf(checkedIn);
         this.entries = List.copyOf(entries);
@@ -139,14 +139,29 @@ public final class Ledger {
         return billing.changedSince(earlier.billing);
     }
 
-    /** Returns this ledger with sentences about sales whose purchases could not be read. */
-    public Ledger withGaps(List<String> sentences) {
-        return sentences.equals(gaps) ? this : new Ledger(sales, entries, checkedIn, reversed, billing, sentences);
+    /** Returns this ledger with these reasons why it may be incomplete, in place of its own. */
+    public Ledger withGaps(List<Gap> found) {
+        return found.equals(gaps) ? this : new Ledger(sales, entries, checkedIn, reversed, billing, found);
     }
 
-    /** Returns a sentence for each sale whose purchases are missing from the bills. */
+    /** Returns true if purchases, entries or guests may be missing, as when the cluster has no quorum. */
+    public boolean isIncomplete() {
+        return !gaps.isEmpty();
+    }
+
+    /** Returns a sentence for each reason why the ledger may be incomplete. */
     public List<String> gaps() {
-        return gaps;
+        return gaps.stream().map(Gap::sentence).toList();
+    }
+
+    /** Returns only those that affect the results of one sale. */
+    public List<String> gapsOf(String saleId) {
+        return gaps.stream().filter(gap -> gap.affects(saleId)).map(Gap::sentence).toList();
+    }
+
+    /** Returns true if nothing seems left to pay on this bill, but only as far as an incomplete ledger knows. */
+    public boolean isUnconfirmed(Bill bill) {
+        return isIncomplete() && bill.isPaid();
     }
 
     /** Returns this ledger with a buyer's premium on single auctions, which have none of their own. */
@@ -569,7 +584,7 @@ public final class Ledger {
 
     /** Returns the warnings with their amounts in this notation. */
     public List<String> warnings(AmountNotation notation) {
-        List<String> warnings = new ArrayList<>(gaps);
+        List<String> warnings = new ArrayList<>(gaps());
         for (int paddle : billing.guests.sharedPaddles()) {
             warnings.add("Paddle " + paddle + " belongs to " + guests(paddle).size() + " guests, who are billed "
                     + "separately: " + join(guests(paddle), Guest::label)

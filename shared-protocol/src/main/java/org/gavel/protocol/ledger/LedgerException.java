@@ -14,7 +14,12 @@ public final class LedgerException extends IllegalArgumentException {
         UNKNOWN_GUEST,
         AMBIGUOUS_GUEST,
         NOTHING_TO_DO,
-        INVALID
+        INVALID;
+
+        /** Returns true if the refusal rests on something that the ledger does not have. */
+        public boolean isAbsence() {
+            return this != AMBIGUOUS_GUEST && this != INVALID;
+        }
     }
 
     private final Kind kind;

@@ -171,7 +171,7 @@ class LedgerTest {
     void shouldNotRefundLotsOfASaleThatCannotBeRead() {
         evening.record(evening.changes().pay(evening.guest("13"), CASH));
         Ledger partial = Ledger.of(List.of(), evening.ledger().entries())
-                .withGaps(List.of("live cannot be reached."))
+                .withGaps(List.of(Gap.ofSale("live", "live cannot be reached.")))
                 .withSinglePremium(100);
         assertThat(partial.warnings()).containsExactly("live cannot be reached.");
         assertRefused(() -> partial.changes().pay(partial.guest("13"), CASH), Kind.INVALID);

@@ -10,11 +10,16 @@ import org.gavel.protocol.web.EventProfile;
 public enum SavedResults {
     NONE,
     OUTDATED,
+    /** The ledger may be incomplete, so it cannot be compared. */
+    UNKNOWN,
     CURRENT;
 
     /** Compares the ledger with the one that was saved. */
     public static SavedResults of(EventProfile profile, Ledger ledger) {
         String saved = profile.get(EventField.RESULTS_SAVED);
+        if (!saved.isEmpty() && ledger.isIncomplete()) {
+            return UNKNOWN;
+        }
         boolean isFinal = ledger.sales().stream().allMatch(SaleResult::finished);
         return saved.isEmpty() ? NONE : isFinal && saved.equals(version(ledger)) ? CURRENT : OUTDATED;
     }

@@ -39,7 +39,7 @@ record BillView(String guest, StyledText collection, List<Line> lines, List<Bala
                 guest.label(),
                 collection(ledger, bills),
                 lines,
-                bills.stream().map(BillView::balance).toList());
+                bills.stream().map(bill -> balance(ledger, bill)).toList());
     }
 
     static String money(Bill bill, long cents) {
@@ -64,18 +64,24 @@ record BillView(String guest, StyledText collection, List<Line> lines, List<Bala
                         + (left.size() == 1 ? "" : " and " + (left.size() - 1) + " more"));
     }
 
-    private static Balance balance(Bill bill) {
+    private static Balance balance(Ledger ledger, Bill bill) {
         long balanceCents = bill.balanceCents();
         String payments = bill.payments().stream()
                 .map(one -> (one.cents() < 0 ? "refunded " : "paid ") + money(bill, Math.abs(one.cents())) + " ("
                         + one.method().word() + ")")
                 .collect(Collectors.joining(", "));
         String detail = payments.isEmpty() ? "" : "Total " + money(bill, bill.totalCents()) + ", " + payments;
+        if (ledger.isUnconfirmed(bill)) {
+            return new Balance("This bill may be incomplete", detail, "Unconfirmed", "warning");
+        }
         if (balanceCents < 0) {
             return new Balance("Refund due", detail, money(bill, -balanceCents), "bad");
         }
         if (balanceCents == 0) {
             return new Balance("Paid", detail, money(bill, 0) + " due", "good");
+        }
+        if (ledger.isIncomplete()) {
+            return new Balance("To pay; this bill may be incomplete", detail, money(bill, balanceCents), "warning");
         }
         return payments.isEmpty()
                 ? new Balance("To pay", "", money(bill, balanceCents), "plain")

@@ -383,7 +383,8 @@ public final class CheckoutScreen implements Screen {
         Visibility.show(model.isEmpty(), empty);
         Visibility.show(!model.isEmpty(), work);
         Visibility.show(source.isLoaded(), emptyActions);
-        emptyHeading.setText(source.isLoaded() ? "There are no bills yet" : "Waiting for the bills");
+        String none = source.ledger().isIncomplete() ? "The bills may be incomplete" : "There are no bills yet";
+        emptyHeading.setText(source.isLoaded() ? none : "Waiting for the bills");
         emptyText.setText(
                 source.isLoaded()
                         ? "A guest's bill appears here as soon as a lot is sold. Before the sale, you can import a"

@@ -79,13 +79,14 @@ final class OpenBalances {
     private Summary summarise() {
         List<String> lines = new ArrayList<>();
         addLine(lines, "Due", due);
-        if (counted.gaps().isEmpty()) {
+        if (!counted.isIncomplete()) {
             addLine(lines, "To refund", refunds);
         }
         takings.forEach((method, total) -> addLine(lines, "Taken (" + method.word() + ")", total));
         String heading = unpaidGuests + (unpaidGuests == 1 ? " guest has" : " guests have") + " not paid";
+        String settled = counted.isIncomplete() ? "The bills may be incomplete" : "No bill is unpaid";
         return new Summary(
-                unpaidGuests == 0 ? "No bill is unpaid" : heading,
+                unpaidGuests == 0 ? settled : heading,
                 String.join("\n", lines),
                 List.copyOf(rows.values()));
     }

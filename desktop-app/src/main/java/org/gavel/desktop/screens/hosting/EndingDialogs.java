@@ -65,6 +65,9 @@ public final class EndingDialogs {
         }
         VBox controls = new VBox(GAP_PX, saveButton(ERASE));
         int open = ledger.unpaid().size() + ledger.refundsDue().size();
+        if (ledger.isIncomplete()) {
+            controls.getChildren().add(0, warning(ledger.gaps().get(0)));
+        }
         if (open > 0) {
             controls.getChildren()
                     .add(

@@ -55,6 +55,12 @@ public record EventTotals(String raised, String goal, double progress, String le
                 Integer.toString(ledger.guests().size()));
     }
 
+    /** Returns the words under the amount that was raised. */
+    public static String caption(Ledger ledger) {
+        return (hasPremiums(ledger) ? "raised, with premiums" : "raised")
+                + (ledger.isIncomplete() ? "; may be incomplete" : "");
+    }
+
     /** Returns true if a bill has a buyer's premium, so that a total must say whether it includes them. */
     public static boolean hasPremiums(Ledger ledger) {
         return ledger.grandTotals().stream().anyMatch(total -> total.premiumCents() != 0);

@@ -54,11 +54,12 @@ public final class LedgerFiles {
     /** @param name the suggested file name, without its extension */
     public void bills(Ledger ledger, List<Bill> bills, String name) {
         if (bills.isEmpty()) {
-            desk.notify(Notice.warning("No bills", "Nothing has been sold or charged yet."));
+            desk.notify(Notice.warning("No bills", ledger.isIncomplete() ? ledger.gaps().get(0) : "Nothing has been sold or charged yet."));
         } else {
             withDirectory(directory -> page(
                     "Save the bills",
                     name,
+                    ledger,
                     () -> BillsPage.html(
                             ledger, directory.event(), bills, desk.clock().today())));
         }
@@ -89,17 +90,15 @@ public final class LedgerFiles {
         AuctionHouse house = desk.house();
         Runnable write = () -> writeCards(
                 file,
+                ledger,
                 Background.call(() -> CardPage.ofPaddles(house, words, title, cards, links))
                         .thenCompose(page -> page),
                 links);
         if (links.isEmpty()) {
             write.run();
         } else if (desk.readOnly()) {
-            writePage(
-                    file,
-                    () -> PaddleCards.html(words, title, cards),
-                    List.of("the cards have no QR codes, because this app is read-only"),
-                    ExportFile.Readers.OWNER);
+            CardPage page = CardPage.withoutCodes(words, title, cards, "the cards have no QR codes, because this app is read-only");
+            writeCards(file, ledger, CompletableFuture.completedFuture(page), links);
         } else {
             desk.feeds().withClerkName(write);
         }
@@ -126,18 +125,19 @@ public final class LedgerFiles {
                                 BillsPage.title(words(directory), ledger),
                                 sales.stream().map(CompletableFuture::join).toList(),
                                 links));
-        choose("Save the lot cards", "lot-cards.html", file -> writeCards(file, cards, links), pageFilter());
+        choose("Save the lot cards", "lot-cards.html", file -> writeCards(file, ledger, cards, links), pageFilter());
     }
 
     /** Writes the cards, and tells an event which address they carry. */
-    private void writeCards(Path file, CompletableFuture<CardPage> cards, Optional<WebLinks> links) {
+    private void writeCards(Path file, Ledger ledger, CompletableFuture<CardPage> cards, Optional<WebLinks> links) {
         String noCodes = desk.phones().get().links().isPresent()
                 ? "the cards have no QR codes, because " + loopbackNote()
                 : CardPage.NO_WEB_NODE;
         desk.notifyFailure(
                 cards.thenCompose(page -> writePage(
                                 file,
-                                page::html,
+                                ledger,
+                                () -> page.markedHtml(ledger),
                                 page.notes().stream()
                                         .map(note -> note.equals(CardPage.NO_WEB_NODE) ? noCodes : note)
                                         .toList(),
@@ -197,7 +197,7 @@ public final class LedgerFiles {
                         1,
                         List.of(CardPage.addressNote(links)),
                         ExportFile.Readers.ANYBODY));
-        choose("Save the poster", "poster.html", file -> writeCards(file, poster, phones.links()), pageFilter());
+        choose("Save the poster", "poster.html", file -> writeCards(file, Ledger.EMPTY, poster, phones.links()), pageFilter());
     }
 
     public void results() {
@@ -225,13 +225,14 @@ public final class LedgerFiles {
                         house.visibleContacts(),
                         (bids, contacts) -> SaveDialog.save(desk, file, NOT_SAVED, target -> {
                             Report report = Report.ofEvent(ledger).withContacts(contacts);
+                            Optional<String> kept = ExportFile.keepEarlier(target, ledger);
                             ResultsFile.write(target, report, bids, Locale.getDefault(Locale.Category.FORMAT));
-                            return Notice.of("Saved", target.toString());
+                            return saved(ledger, target.toString(), kept);
                         }))
                 .thenCompose(saving -> saving)
                 .thenAcceptAsync(
                         written -> {
-                            if (written && desk.event().isPresent() && !desk.readOnly()) {
+                            if (written && !ledger.isIncomplete() && desk.event().isPresent() && !desk.readOnly()) {
                                 // It only ticks a step, so a failure is ignored.
                                 house.changeEvent(SavedResults.record(ledger));
                             }
@@ -245,22 +246,33 @@ public final class LedgerFiles {
         return GuestLanguage.of(directory.event().locale());
     }
 
-    private void page(String title, String name, Supplier<String> html) {
-        choose(title, name + ".html", file -> writePage(file, html, List.of(), ExportFile.Readers.OWNER), pageFilter());
+    private void page(String title, String name, Ledger ledger, Supplier<String> html) {
+        choose(title, name + ".html", file -> writePage(file, ledger, html, List.of(), ExportFile.Readers.OWNER), pageFilter());
     }
 
     private static ExtensionFilter pageFilter() {
         return new ExtensionFilter("Web page", "*.html");
     }
 
-    private CompletableFuture<Boolean> writePage(Path file, Supplier<String> html, List<String> notes, ExportFile.Readers readers) {
+    private CompletableFuture<Boolean> writePage(Path file, Ledger ledger, Supplier<String> html, List<String> notes, ExportFile.Readers readers) {
         return SaveDialog.save(desk, file, NOT_SAVED, target -> {
+            Optional<String> kept = ExportFile.keepEarlier(target, ledger);
             ExportFile.writePage(target, html.get(), readers);
             String more =
                     notes.stream().map(note -> " " + LedgerModel.sentence(note)).collect(Collectors.joining());
-            return Notice.of("Saved", "Open " + target + " in a browser to print it." + more)
+            return saved(ledger, "Open " + target + " in a browser to print it." + more, kept)
                     .withAction("Open to print", () -> desk.openInBrowser(target));
         });
+    }
+
+    /** @param kept the clause that names the copy of an earlier file, if one was made */
+    private static Notice saved(Ledger ledger, String sentence, Optional<String> kept) {
+        return ledger.isIncomplete()
+                ? Notice.warning(
+                        "Saved, but it may be incomplete",
+                        sentence + "\n\n" + ledger.gaps().get(0)
+                                + kept.map(clause -> " " + LedgerModel.sentence(clause)).orElse(""))
+                : Notice.of("Saved", sentence);
     }
 
     private void choose(String title, String name, Consumer<Path> then, ExtensionFilter... filters) {

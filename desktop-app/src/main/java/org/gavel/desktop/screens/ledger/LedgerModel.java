@@ -12,6 +12,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Gap;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.AmountNotation;
 
@@ -19,6 +20,8 @@ import org.gavel.protocol.text.AmountNotation;
 public final class LedgerModel {
     /** Another desk's entries appear within this time. */
     private static final long POLL_MS = 1_000;
+
+    private static final Gap UNREAD = Gap.ofAll("The ledger cannot be read, so what was entered last may be missing.");
 
     private final Supplier<AuctionHouse> house;
     private final Executor ui;
@@ -86,6 +89,7 @@ public final class LedgerModel {
                         trouble = "The ledger cannot be read" + (loaded ? ", so these figures may be out of date" : "")
                                 + ". " + sentence(failure);
                         troubleCause = failure;
+                        ledger = ledger.withGaps(List.of(UNREAD));
                         onChange.run();
                     }
                 },

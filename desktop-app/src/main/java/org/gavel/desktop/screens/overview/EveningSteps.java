@@ -73,16 +73,16 @@ final class EveningSteps {
         int unpaid = ledger.unpaid().size();
         int refunds = ledger.refundsDue().size();
         String detail;
-        if (unpaid + refunds > 0) {
+        if (ledger.isIncomplete()) {
+            detail = (unpaid > 0 ? ReadyStep.count(unpaid, "unpaid bill") + ", and the" : "The") + " bills may be incomplete";
+        } else if (unpaid + refunds > 0) {
             detail = (unpaid > 0 ? ReadyStep.count(unpaid, "unpaid bill") : "")
                     + (unpaid > 0 && refunds > 0 ? ", " : "")
                     + (refunds > 0 ? ReadyStep.count(refunds, "refund") + " due" : "");
-        } else if (!ledger.gaps().isEmpty()) {
-            detail = "Some purchases may be missing from the bills";
         } else {
             detail = over ? "No bill is unpaid" : "No bill is unpaid so far";
         }
-        boolean done = over && unpaid + refunds == 0 && ledger.gaps().isEmpty();
+        boolean done = over && unpaid + refunds == 0 && !ledger.isIncomplete();
         return new ReadyStep(Kind.PAYMENTS, done, detail, done ? "" : "Open Checkout");
     }
 
@@ -93,6 +93,7 @@ final class EveningSteps {
                     case NONE -> "Who bought what, and who has paid";
                     case OUTDATED ->
                         over ? "They have changed since they were saved" : "Save them again after the last sale";
+                    case UNKNOWN -> "This computer cannot tell whether the saved ones are up to date";
                     case CURRENT -> "The saved spreadsheet is up to date";
                 };
         return new ReadyStep(Kind.RESULTS, over && saved == SavedResults.CURRENT, detail, "Save the results…");
@@ -107,7 +108,7 @@ final class EveningSteps {
     }
 
     private ReadyStep names(String eventName, List<Computer> off) {
-        boolean erased = over && !Pseudonyms.anyRealName(ledger);
+        boolean erased = over && !ledger.isIncomplete() && !Pseudonyms.anyRealName(ledger);
         if (erased && !off.isEmpty()) {
             return new ReadyStep(Kind.ERASE, false, EventSentences.names(off) + " may still have them", "Erase names…");
         }

@@ -284,8 +284,7 @@ public final class OverviewScreen implements Screen {
 
     private void showTotals(EventTotals totals, String placeholder) {
         raised.setText(totals.raised());
-        raisedCaption.setText(
-                source.isLoaded() && EventTotals.hasPremiums(source.ledger()) ? "raised, with premiums" : "raised");
+        raisedCaption.setText(source.isLoaded() ? EventTotals.caption(source.ledger()) : "raised");
         String target = totals.goal().isEmpty() ? "" : "Goal " + totals.goal();
         goal.setText(totals.equals(EventTotals.UNKNOWN) ? placeholder : target);
         progress.setProgress(totals.progress());

@@ -77,7 +77,7 @@ final class HistoryFollower {
                 ? ""
                 : "The history could not be read: " + PlainText.line(Failures.message(failure)) + ".";
         if (failure == null
-                ? answer.status() == HistoryPage.Status.PROVISIONAL
+                ? answer.status() == HistoryPage.Status.PROVISIONAL || answer.status() == HistoryPage.Status.UNCONFIRMED
                 : !(Failures.cause(failure) instanceof RefusedException)) {
             isStale = true;
             nextRequestMs = shownMs + RETRY_MS;

@@ -198,8 +198,9 @@ final class ResultsPane extends VBox implements SaleTab {
         placeholder.setText(known ? "Nothing has been sold yet." : "Waiting for the results…");
         saving.setDisable(!known);
         Visibility.show(known && sale.info().saleWay() != SaleWay.LIVE, paper);
-        trouble.setText(source.trouble());
-        Visibility.show(!source.trouble().isEmpty(), trouble);
+        String gaps = known ? String.join(" ", ledger.gapsOf(sale.info().saleId())) : "";
+        trouble.setText(source.trouble().isEmpty() ? gaps : source.trouble());
+        Visibility.show(!trouble.getText().isEmpty(), trouble);
         Visibility.show(by.getValue() == ResultsView.LOT && !desk.readOnly(), actions);
         enableCorrections();
     }

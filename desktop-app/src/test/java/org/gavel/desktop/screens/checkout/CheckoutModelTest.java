@@ -172,6 +172,35 @@ class CheckoutModelTest {
     }
 
     @Test
+    void shouldCallNoBillSettledWithoutAQuorum() {
+        Ledger ledger = source.ledger();
+        ledger.guests().forEach(guest -> cluster.append(cluster.ledger().changes().pay(guest, PaymentMethod.CASH), ""));
+        read();
+        model.type("17");
+        assertThat(model.bill().balances()).extracting(Balance::heading).containsExactly("Paid");
+
+        cluster.loseQuorum();
+        read();
+
+        assertThat(model.bill().balances())
+                .containsExactly(new Balance("This bill may be incomplete", "Total €110, paid €110 (cash)", "Unconfirmed", "warning"));
+        assertThat(model.unpaidHeading()).isEqualTo("The bills may be incomplete");
+    }
+
+    @Test
+    void shouldCallNoBillSettledWhileTheLedgerCannotBeRead() {
+        pay("17", PaymentMethod.CASH);
+
+        cluster.failWith("no node answers");
+        read();
+        assertThat(model.bill().balances()).extracting(Balance::amount).containsExactly("Unconfirmed");
+
+        cluster.failWith(null);
+        read();
+        assertThat(model.bill().balances()).extracting(Balance::heading).containsExactly("Paid");
+    }
+
+    @Test
     void shouldKeepTheBillsAndSaySoWhileTheLedgerCannotBeRead() {
         cluster.failWith("no node answers");
         read();

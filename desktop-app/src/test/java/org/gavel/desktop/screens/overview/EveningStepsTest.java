@@ -59,6 +59,18 @@ class EveningStepsTest {
     }
 
     @Test
+    void shouldTickNothingThatDependsOnTheLedgerWithoutAQuorum() {
+        books = soldTo("Guest A");
+        pay();
+        event.change(SavedResults.record(books.ledger()));
+
+        books.loseQuorum();
+
+        assertThat(done()).containsExactly(true, false, false, false, false);
+        assertThat(steps(BiddingState.ENDED).get(1).detail()).isEqualTo("The bills may be incomplete");
+    }
+
+    @Test
     void shouldSayThatSavedResultsLackALaterPayment() {
         event.change(SavedResults.record(books.ledger()));
         pay();

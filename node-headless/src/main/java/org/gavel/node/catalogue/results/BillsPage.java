@@ -70,14 +70,14 @@ public final class BillsPage {
         String header = "<header><div>" + text("p", "organisation", event.get(EventField.ORGANISATION))
                 + text("h2", "", title) + "</div><p class=\"n quiet\">" + words.date(day) + "</p></header>\n";
         String body = bills.stream()
-                .map(bill -> "<section>" + header + guest(bill.guest()) + lines(ledger, bill) + totals(bill)
+                .map(bill -> "<section>" + header + guest(bill.guest()) + lines(ledger, bill) + totals(ledger, bill)
                         + payment(event, bill) + notes(ledger, bill) + "</section>\n")
                 .collect(Collectors.joining());
         return PrintedPage.html(
                 words,
                 words.text("print.bill.title", "title", title),
                 STYLE,
-                bills.isEmpty() ? text("p", "", words.text("print.bill.none")) : body);
+                bills.isEmpty() ? text("p", "", words.text(ledger.isIncomplete() ? "print.bill.incomplete" : "print.bill.none")) : body);
     }
 
     /** Returns a document that opens the browser's print dialog by itself. */
@@ -193,7 +193,7 @@ public final class BillsPage {
         return part.isLink() ? "<a href=\"" + text + "\" rel=\"noreferrer\">" + text + "</a>" : text;
     }
 
-    private String totals(Bill bill) {
+    private String totals(Ledger ledger, Bill bill) {
         StringBuilder rows = new StringBuilder("<table class=\"totals\">");
         if (bill.premiumCents() > 0
                 || !bill.extras().isEmpty() && !bill.purchases().isEmpty()) {
@@ -219,7 +219,7 @@ public final class BillsPage {
         }
         long balanceCents = bill.balanceCents();
         String due = balanceCents < 0 ? "bill.refundDue" : bill.payments().isEmpty() ? "bill.toPay" : "bill.leftToPay";
-        return rows.append(total("due", words.html(due), bill, Math.abs(balanceCents)))
+        return rows.append(ledger.isUnconfirmed(bill) ? "" : total("due", words.html(due), bill, Math.abs(balanceCents)))
                 .append("</table>\n")
                 .toString();
     }
@@ -230,11 +230,12 @@ public final class BillsPage {
     }
 
     private String notes(Ledger ledger, Bill bill) {
-        String paid = bill.balanceCents() == 0 && !bill.payments().isEmpty() ? words.text("bill.paidInFull") + " " : "";
+        boolean isSettled = bill.balanceCents() == 0 && !bill.payments().isEmpty() && !ledger.isUnconfirmed(bill);
+        String paid = isSettled ? words.text("bill.paidInFull") + " " : "";
         String collected = bill.isCollected() ? words.text("print.bill.collected") + " " : "";
         String others = ledger.bills(bill.guest()).size() > 1 ? words.text("print.bill.otherCurrency") : "";
         return text("p", "note quiet", (paid + collected + others).strip())
-                + text("p", "note", ledger.gaps().isEmpty() ? "" : words.text("print.bill.incomplete"));
+                + text("p", "note", ledger.isIncomplete() ? words.text("print.bill.incomplete") : "");
     }
 
     private static String key(PaymentMethod method) {

@@ -29,11 +29,20 @@ import org.gavel.protocol.web.WebDirectory;
 public record CardPage(String html, int cards, int codes, List<String> notes, ExportFile.Readers readers) {
     public static final String NO_WEB_NODE = "the cards have no QR codes, because no node serves phones; "
             + "start one with 'gavel-node node --web 8080', and save the cards again";
+    /** This is for whoever prints the cards. On paper, it would push the second card off its sheet. */
+    private static final String INCOMPLETE = "@media screen{body::before{display:block;margin-bottom:6mm;padding:4mm;"
+            + "border:.6mm solid #111;font-weight:700;content:'These cards may be incomplete, because a part of the"
+            + " event could not be read. Save them again once its computers are running.'}}\n";
     /** A note names at most this many paddles. */
     private static final int NAMED_MAX = 10;
 
     public CardPage {
         notes = List.copyOf(notes);
+    }
+
+    /** Returns the document, which says above the cards if the ledger that they come from may be incomplete. */
+    public String markedHtml(Ledger ledger) {
+        return ledger.isIncomplete() ? html.replace("</style></head>", INCOMPLETE + "</style></head>") : html;
     }
 
     /**
@@ -88,7 +97,8 @@ public record CardPage(String html, int cards, int codes, List<String> notes, Ex
                 });
     }
 
-    private static CardPage withoutCodes(
+    /** Returns paddle cards that have no sign-in codes, for the reason in this clause. */
+    public static CardPage withoutCodes(
             GuestLanguage words, String eventTitle, List<PaddleCards.Card> cards, String why) {
         return new CardPage(PaddleCards.html(words, eventTitle, cards), cards.size(), 0, List.of(why), ExportFile.Readers.OWNER);
     }

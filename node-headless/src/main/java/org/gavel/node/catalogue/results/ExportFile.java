@@ -9,11 +9,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.gavel.node.text.AtomicFile;
+import org.gavel.node.text.SystemText;
+import org.gavel.protocol.ledger.Ledger;
 
 /** Checks the names of exported files, recognises the files that Gavel wrote, and saves printable pages. */
 public final class ExportFile {
@@ -84,8 +87,19 @@ public final class ExportFile {
                 || Files.exists(file) && !Files.isRegularFile(file) && !Files.isDirectory(file);
     }
 
+    /**
+     * Keeps a copy of an earlier export that an incomplete one is about to replace, because it may be the only full
+     * record. Returns a clause that names the copy, if one was made.
+     */
+    public static Optional<String> keepEarlier(Path file, Ledger ledger) throws IOException {
+        return ledger.isIncomplete() && isOwnFile(file)
+                ? Optional.of("these results may be incomplete, so the earlier " + SystemText.name(file)
+                        + " is kept as " + SystemText.name(backUp(file)))
+                : Optional.empty();
+    }
+
     /** Copies a file to an unused name beside it, and returns the copy. */
-    public static Path backUp(Path file) throws IOException {
+    private static Path backUp(Path file) throws IOException {
         for (int number = 1; ; number++) {
             Path copy = file.resolveSibling(file.getFileName() + "." + number + ".bak");
             if (!Files.exists(copy, LinkOption.NOFOLLOW_LINKS)) {
@@ -111,7 +125,7 @@ public final class ExportFile {
     }
 
     /** Returns true if the file is an earlier export, which is replaced without a question. */
-    public static boolean isOwnFile(Path file) {
+    private static boolean isOwnFile(Path file) {
         return Files.isRegularFile(file) && !isStream(file) && !isForeign(file);
     }
 

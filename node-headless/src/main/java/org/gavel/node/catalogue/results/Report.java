@@ -48,9 +48,7 @@ public record Report(
                 .map(bought -> new Bill(bought.get(0).buyer(), bought.get(0).currency(), bought, List.of(), List.of()))
                 .sorted(Comparator.comparing(bill -> bill.guest().label(), String.CASE_INSENSITIVE_ORDER))
                 .toList();
-        // The gaps of a sale that has all its results concern other sales.
-        boolean complete = !rows.isEmpty() && ledger.sale(saleId).finished();
-        return of(ledger, rows, shares, false, complete ? List.of() : ledger.gaps(), List.of());
+        return of(ledger, rows, shares, false, ledger.gapsOf(saleId), List.of());
     }
 
     private static Report of(

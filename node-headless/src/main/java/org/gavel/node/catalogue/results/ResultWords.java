@@ -2,6 +2,7 @@ package org.gavel.node.catalogue.results;
 
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bill;
+import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 
 /** Describes the status of lots and bills in the same words for tables and files. */
@@ -35,10 +36,12 @@ public final class ResultWords {
     }
 
     /** Says whether the bill is paid, and what is left to pay or to refund after a payment. */
-    public static String status(Bill bill) {
+    public static String status(Ledger ledger, Bill bill) {
         long balanceCents = bill.balanceCents();
         String money;
-        if (balanceCents < 0) {
+        if (ledger.isUnconfirmed(bill)) {
+            money = "unconfirmed";
+        } else if (balanceCents < 0) {
             money = "refund of " + bill.format(-balanceCents) + " due";
         } else if (bill.payments().isEmpty()) {
             money = balanceCents == 0 ? "nothing to pay" : "unpaid";

@@ -20,6 +20,7 @@ import org.gavel.node.text.RegionalCsv;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.GrandTotal;
+import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.Proceeds;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.ledger.SellerNames;
@@ -192,7 +193,7 @@ public final class ResultsFile {
         return report.contacts().equals(GuestContacts.NONE) ? BIDDERS.indexOf("phone") : BIDDERS.size();
     }
 
-    private static List<Object> bidder(Bill bill, GuestContact contact) {
+    private static List<Object> bidder(Ledger ledger, Bill bill, GuestContact contact) {
         String currency = bill.currency();
         return cells(
                 bill.guest().label(),
@@ -200,7 +201,7 @@ public final class ResultsFile {
                 new Amount(bill.totalCents(), currency),
                 currency,
                 new Amount(bill.paidCents(), currency),
-                new Amount(bill.balanceCents(), currency),
+                ledger.isUnconfirmed(bill) ? "unconfirmed" : new Amount(bill.balanceCents(), currency),
                 contact.phone(),
                 contact.email());
     }
@@ -226,39 +227,40 @@ public final class ResultsFile {
     private static byte[] workbook(Report report, BidsSheet bids) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (Workbook workbook = new Workbook(out, APPLICATION, null)) {
-            sheet(workbook.newWorksheet("Items"), ITEMS, namedItems(report));
-            sheet(
-                    workbook.newWorksheet("Bidders"),
+            sheet(report, workbook.newWorksheet("Items"), ITEMS, namedItems(report));
+            sheet(report, workbook.newWorksheet("Bidders"),
                     BIDDERS.subList(0, bidderColumns(report)),
                     report.bills().stream()
-                            .map(bill -> bidder(bill, report.contacts().of(bill.guest())))
+                            .map(bill -> bidder(report.ledger(), bill, report.contacts().of(bill.guest())))
                             .toList());
             List<Proceeds> sellers = report.sellers();
             if (!sellers.isEmpty()) {
-                sheet(
-                        workbook.newWorksheet("Sellers"),
+                sheet(report, workbook.newWorksheet("Sellers"),
                         SELLERS,
                         sellers.stream().map(ResultsFile::seller).toList());
             }
             if (!report.totals().isEmpty()) {
-                sheet(
-                        workbook.newWorksheet("Totals"),
+                sheet(report, workbook.newWorksheet("Totals"),
                         TOTALS,
                         report.totals().stream().flatMap(ResultsFile::totals).toList());
             }
             if (!bids.rows().isEmpty()) {
-                sheet(workbook.newWorksheet("Bids"), BidsSheet.HEADERS, bids.rows());
+                sheet(report, workbook.newWorksheet("Bids"), BidsSheet.HEADERS, bids.rows());
             }
             List<List<Object>> payments = payments(report);
             if (!payments.isEmpty()) {
-                sheet(workbook.newWorksheet("Payments"), PAYMENTS, payments);
+                sheet(report, workbook.newWorksheet("Payments"), PAYMENTS, payments);
             }
         }
         return out.toByteArray();
     }
 
     /** Fills the columns that have a header. Strings become text cells, so they are never evaluated as formulas. */
-    private static void sheet(Worksheet sheet, List<String> headers, List<List<Object>> rows) {
+    private static void sheet(Report report, Worksheet sheet, List<String> headers, List<List<Object>> content) {
+        List<List<Object>> rows = new ArrayList<>(content);
+        if (!report.gaps().isEmpty()) {
+            rows.add(cells("This sheet may be incomplete."));
+        }
         for (int column = 0; column < headers.size(); column++) {
             sheet.value(0, column, headers.get(column));
             sheet.style(0, column).bold().set();

@@ -1,7 +1,6 @@
 package org.gavel.node.cli.admin;
 
 import org.gavel.node.cli.command.ClientCommand;
-import org.gavel.node.cli.command.QuorumWarning;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
@@ -10,6 +9,7 @@ import org.gavel.node.tools.demo.Ink;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
@@ -69,7 +69,9 @@ public final class StatusCommand extends ClientCommand {
     }
 
     private void show(ClusterStatus status, WebNodes web, Uid reader) {
-        QuorumWarning.print(status.doubt(), context.lines());
+        if (status.doubt() != null) {
+            context.lines().err(PlainText.line(status.doubt()));
+        }
         if (json()) {
             out(GSON.toJson(Json.add(GSON.toJsonTree(status).getAsJsonObject(), "web", web.toJson())));
         } else {

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.cli.command.PersonalCommand;
-import org.gavel.node.cli.command.QuorumWarning;
 import org.gavel.node.cli.output.CatalogueLines;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
@@ -23,6 +22,7 @@ import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.text.Names;
+import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -72,7 +72,9 @@ public final class ListCommand extends PersonalCommand {
             context.shell().learn(list);
         }
         Map<String, Long> maxima = ownMaxima(house, list);
-        QuorumWarning.print(list.doubt(), context.lines());
+        if (list.doubt() != null) {
+            context.lines().err(PlainText.line(list.doubt()));
+        }
         if (json()) {
             out(GSON.toJson(toJson(list, maxima)));
             return ExitCode.DONE;

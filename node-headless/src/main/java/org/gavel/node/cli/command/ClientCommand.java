@@ -13,7 +13,9 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.Passphrases;
 import org.gavel.node.client.Waiting;
+import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.text.PlainText;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -33,11 +35,16 @@ public abstract class ClientCommand implements Callable<Integer> {
     @ParentCommand
     protected CommandContext context;
 
+    protected Completeness completeness;
+
     @Override
     public Integer call() {
+        completeness = new Completeness(context.lines(), json());
         AuctionHouse house = context.opener().open(options);
         try {
-            return runAsMeant(house);
+            return completeness.conclude(runAsMeant(house));
+        } catch (LedgerException refusal) {
+            throw refusal.kind().isAbsence() ? completeness.notFound(refusal) : refusal;
         } catch (RefusedException refusal) {
             if (!askForPassphrase()) {
                 throw refusal;
@@ -71,7 +78,11 @@ public abstract class ClientCommand implements Callable<Integer> {
         try {
             return run(house);
         } catch (RefusedException refusal) {
-            id.orElseThrow(() -> refusal).correct(house, refusal);
+            try {
+                id.orElseThrow(() -> refusal).correct(house, refusal);
+            } catch (RefusedException unresolved) {
+                throw refusal.code() == RefusalCode.NO_SUCH_AUCTION ? completeness.notFound(unresolved) : unresolved;
+            }
             return run(house);
         }
     }
@@ -89,7 +100,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     }
 
     protected void out(String line) {
-        context.lines().out(line);
+        context.lines().out(completeness.marked(line));
     }
 
     /** One line of JSON, or else a line for people. */

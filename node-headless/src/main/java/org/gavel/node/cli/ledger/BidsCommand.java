@@ -18,6 +18,7 @@ import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.HistoryWords;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.ledger.Gap;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.PlainText;
@@ -35,25 +36,30 @@ import picocli.CommandLine.Parameters;
         },
         footer = {"", "Examples:", "  gavel-node bids lamp-3", "  gavel-node bids evening-1/12 --json"})
 public final class BidsCommand extends PersonalCommand {
+    /** A running auction can answer although the ring does not. */
+    private static final Ledger UNREAD = Ledger.EMPTY.withGaps(
+            List.of(Gap.ofAll("The ledger cannot be read, so the bidders' names may be out of date.")));
+
     @Parameters(paramLabel = "AUCTION", description = "the auction's ID; for one lot, add it, as in evening-1/12")
     String auction;
 
     @Override
     public int run(AuctionHouse house) {
         String[] parts = auction.split("/", 2);
+        Ledger ledger = await(house.ledger().exceptionally(failure -> UNREAD));
+        completeness.note(ledger.gapsOf(parts[0]));
         String lot = parts.length == 1 ? "" : lotNumber(await(house.sale(parts[0])), parts[1]);
         HistoryPage page = await(house.histories().all(HistoryQuery.of(parts[0], lot)));
-        List<HistoryLine> lines =
-                HistoryGuests.named(page, await(house.ledger().exceptionally(failure -> Ledger.EMPTY)));
+        completeness.note(HistoryWords.gaps(page));
+        List<HistoryLine> lines = HistoryGuests.named(page, ledger);
         if (json()) {
             lines.forEach(line -> out(GSON.toJson(toJson(parts[0], line))));
         } else if (lines.isEmpty()) {
             out(PlainText.line(
-                    auction + (HistoryWords.gaps(page).isEmpty() ? " has no bids" : " has no bids on record")));
+                    auction + (completeness.isIncomplete() ? " has no bids on record" : " has no bids")));
         } else {
             table(lines).forEach(this::out);
         }
-        HistoryWords.gaps(page).forEach(context.lines()::err);
         return ExitCode.DONE;
     }
 

@@ -23,7 +23,6 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.SaleResult;
-import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
@@ -75,7 +74,7 @@ public final class CardsCommand extends PersonalCommand {
     public int run(AuctionHouse house) {
         checkOptions();
         Ledger ledger = await(house.ledger());
-        ledger.gaps().forEach(gap -> context.lines().err(PlainText.line(gap)));
+        completeness.note(ledger.gaps());
         List<SaleInfo> sales = lots == null ? List.of() : sales(house, ledger);
         List<PaddleCards.Card> cards = paddles == null ? List.of() : paddleCards(ledger);
         files.check(context, lots, ExportFile.Kind.PAGE);
@@ -84,12 +83,12 @@ public final class CardsCommand extends PersonalCommand {
         Optional<WebLinks> web = noCodes ? Optional.empty() : await(WebAddresses.links(directory));
         Set<String> notes = new LinkedHashSet<>();
         if (lots != null) {
-            notes.addAll(save(lots, "lot card", CardPage.ofLots(directory, ledger, ledger.title(), sales, web)));
+            notes.addAll(save(ledger, lots, "lot card", CardPage.ofLots(directory, ledger, ledger.title(), sales, web)));
         }
         if (paddles != null) {
             GuestLanguage words = GuestLanguage.of(directory.event().locale());
             notes.addAll(
-                    save(paddles, "paddle card", await(CardPage.ofPaddles(house, words, ledger.title(), cards, web))));
+                    save(ledger, paddles, "paddle card", await(CardPage.ofPaddles(house, words, ledger.title(), cards, web))));
         }
         web.ifPresent(links -> await(PrintedAddress.record(house, links)));
         if (noCodes) {
@@ -100,8 +99,8 @@ public final class CardsCommand extends PersonalCommand {
     }
 
     /** Saves a page, and returns its notes. */
-    private List<String> save(Path file, String noun, CardPage page) {
-        files.save(context, file, () -> ExportFile.writePage(file, page.html(), page.readers()));
+    private List<String> save(Ledger ledger, Path file, String noun, CardPage page) {
+        files.save(context, file, ledger, () -> ExportFile.writePage(file, page.markedHtml(ledger), page.readers()));
         out(
                 Json.object(
                         "file", SystemText.name(file),

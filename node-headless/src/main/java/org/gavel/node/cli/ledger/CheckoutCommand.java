@@ -92,13 +92,13 @@ public final class CheckoutCommand extends EntryCommand {
             admit(house, ledger);
             return ExitCode.DONE;
         }
+        completeness.note(ledger.gaps());
         GuestContacts contacts = await(house.visibleContacts());
         if (who.isEmpty()) {
             showUnpaid(ledger, contacts);
             save(house, ledger, ledger.unpaid());
             return ExitCode.DONE;
         }
-        ledger.gaps().forEach(this::notice);
         Guest guest = ledger.guest(String.join(" ", who));
         // All changes are prepared first, so that a refusal of any one records nothing.
         Change payment = undoPayment ? reversal(ledger, guest) : payment(ledger, ledger.person(String.join(" ", who)));
@@ -109,6 +109,7 @@ public final class CheckoutCommand extends EntryCommand {
         for (Change collection : collections) {
             ledger = record(house, collection);
         }
+        completeness.note(ledger.gaps());
         show(ledger, guest, contacts);
         for (Guest namesake : ledger.namesakes(guest)) {
             notice(namesake.label() + " has the same name. If that is this guest, run 'guests --merge "
@@ -211,12 +212,12 @@ public final class CheckoutCommand extends EntryCommand {
         List<Bill> bills = ledger.bills(guest);
         if (bills.isEmpty()) {
             out(
-                    LedgerJson.bill(new Bill(guest, "", List.of(), List.of(), List.of()), contacts),
-                    guest.label() + " owes nothing");
+                    LedgerJson.bill(ledger, new Bill(guest, "", List.of(), List.of(), List.of()), contacts),
+                    ledger.isIncomplete() ? "no bill is known for " + guest.label() : guest.label() + " owes nothing");
         }
         for (Bill bill : bills) {
             if (json()) {
-                out(GSON.toJson(LedgerJson.bill(bill, contacts)));
+                out(GSON.toJson(LedgerJson.bill(ledger, bill, contacts)));
             } else {
                 if (!bill.equals(bills.get(0))) {
                     out("");
@@ -232,15 +233,17 @@ public final class CheckoutCommand extends EntryCommand {
     private void showUnpaid(Ledger ledger, GuestContacts contacts) {
         List<Bill> unpaid = ledger.unpaid();
         if (json()) {
-            unpaid.forEach(bill -> out(GSON.toJson(LedgerJson.bill(bill, contacts))));
+            unpaid.forEach(bill -> out(GSON.toJson(LedgerJson.bill(ledger, bill, contacts))));
+        } else if (unpaid.isEmpty() && ledger.isIncomplete()) {
+            out("no unpaid bill is known");
         } else if (unpaid.isEmpty()) {
             out(ledger.bills().isEmpty() ? "there are no bills yet" : "all bills are paid");
         } else {
-            LedgerTables.bills(unpaid, true, contacts).forEach(this::out);
+            LedgerTables.bills(ledger, unpaid, true, contacts).forEach(this::out);
             out(LedgerTables.count(unpaid.size(), "unpaid bill") + ", "
                     + LedgerTables.amounts(Ledger.totals(unpaid, Bill::balanceCents)) + " due");
         }
-        ledger.warnings().forEach(this::notice);
+        completeness.warn(ledger);
     }
 
     private void save(AuctionHouse house, Ledger ledger, List<Bill> bills) {

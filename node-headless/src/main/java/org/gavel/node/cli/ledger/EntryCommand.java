@@ -14,7 +14,9 @@ abstract class EntryCommand extends BidderCommand {
     String reason = "";
 
     Ledger record(AuctionHouse house, Change change) {
-        return await(house.record(change, reason.strip()));
+        Ledger after = await(house.record(change, reason.strip()));
+        completeness.onRecorded();
+        return after;
     }
 
     /** Records a change, and prints its entry. */

@@ -38,14 +38,10 @@ final class FileSaver {
         context.lines().err("written: " + SystemText.name(file));
     }
 
-    /**
-     * Saves what a ledger shows. If that may be incomplete, an earlier file may be the only full record and is kept.
-     */
+    /** Saves what a ledger shows, and keeps an earlier file if that may be incomplete. */
     void save(CommandContext context, Path file, Ledger ledger, Writing writing) {
-        if (!yes && !ledger.gaps().isEmpty() && ExportFile.isOwnFile(file)) {
-            attempt(file, () -> context.lines()
-                    .err("these results may be incomplete, so the earlier " + SystemText.name(file) + " is kept as "
-                            + SystemText.name(ExportFile.backUp(file))));
+        if (!yes) {
+            attempt(file, () -> ExportFile.keepEarlier(file, ledger).ifPresent(context.lines()::err));
         }
         save(context, file, writing);
     }

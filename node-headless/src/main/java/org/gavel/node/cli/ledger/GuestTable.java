@@ -38,7 +38,7 @@ record GuestTable(Ledger ledger, WebDirectory web, GuestContacts contacts) {
                         guest -> guest.paddles().stream().map(String::valueOf).collect(Collectors.joining(", "))),
                 new Column<>("NAME", guest -> guest.paddles().isEmpty() ? guest.label() : guest.name()),
                 new Column<>("BILL", guest -> ledger.bills(guest).stream()
-                        .map(bill -> bill.format(bill.totalCents()) + ", " + ResultWords.status(bill))
+                        .map(bill -> bill.format(bill.totalCents()) + ", " + ResultWords.status(ledger, bill))
                         .collect(Collectors.joining("; "))),
                 new Column<>("PHONE", guest -> ledger.isBlocked(guest) ? ledger.blockedText(guest) : phone(guest))));
         if (!contacts.equals(GuestContacts.NONE)) {

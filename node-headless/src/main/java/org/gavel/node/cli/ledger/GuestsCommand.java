@@ -315,18 +315,19 @@ public final class GuestsCommand extends EntryCommand {
 
     private void show(AuctionHouse house) {
         Ledger ledger = await(house.ledger());
+        completeness.note(ledger.gaps());
         WebDirectory web = await(house.webDirectory());
         GuestTable table = new GuestTable(ledger, web, await(house.visibleContacts()));
         if (json()) {
             table.objects().forEach(guest -> out(GSON.toJson(guest)));
         } else if (ledger.guests().isEmpty()) {
-            out("there are no guests yet; 'guests 47 Anna Berger' adds one");
+            out(ledger.isIncomplete() ? "no guest is known" : "there are no guests yet; 'guests 47 Anna Berger' adds one");
         } else {
             table.lines().forEach(this::out);
         }
         if (web.event().isCheckInClosed()) {
             notice("check-in is closed; 'guests --open-check-in' opens it");
         }
-        ledger.warnings().forEach(this::notice);
+        completeness.warn(ledger);
     }
 }

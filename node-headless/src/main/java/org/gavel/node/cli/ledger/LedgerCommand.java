@@ -64,12 +64,12 @@ public final class LedgerCommand extends EntryCommand {
             warnOfChanges(ledger, recordAndShow(house, change));
             return ExitCode.DONE;
         }
-        if (ledger.entries().isEmpty() && !json()) {
+        completeness.note(ledger.gaps());
+        if (ledger.entries().isEmpty() && !json() && !ledger.isIncomplete()) {
             out("the ledger has no entries yet; 'results' shows what was sold");
         } else {
             ledger.entries().forEach(entry -> out(LedgerJson.entry(ledger, entry), line(ledger, entry)));
         }
-        ledger.gaps().forEach(this::notice);
         return ExitCode.DONE;
     }
 

@@ -34,14 +34,14 @@ final class LedgerJson {
                 "hammerWinnerName", row.isCorrected() ? row.hammerBuyer().label() : null);
     }
 
-    static JsonObject bill(Bill bill, GuestContacts contacts) {
+    static JsonObject bill(Ledger ledger, Bill bill, GuestContacts contacts) {
         JsonObject json = Json.object(
                 "paddle", paddle(bill.guest()),
                 "name", orNull(bill.guest().name()),
                 "guest", bill.guest().label(),
                 "currency", orNull(bill.currency()),
                 "owedCents", bill.totalCents(),
-                "paid", bill.isPaid(),
+                "paid", bill.isPaid() && !ledger.isUnconfirmed(bill),
                 "paidCents", bill.paidCents(),
                 "dueCents", bill.balanceCents(),
                 "collected", bill.isCollected(),

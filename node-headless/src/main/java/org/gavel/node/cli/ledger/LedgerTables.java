@@ -61,7 +61,7 @@ final class LedgerTables {
         return ledger.sale(row.saleId()).single() ? row.saleId() : row.address();
     }
 
-    static List<String> bills(List<Bill> bills, boolean withStatus, GuestContacts contacts) {
+    static List<String> bills(Ledger ledger, List<Bill> bills, boolean withStatus, GuestContacts contacts) {
         return table(
                 bills,
                 List.of(
@@ -70,7 +70,7 @@ final class LedgerTables {
                                 "ITEMS",
                                 bill -> Integer.toString(bill.purchases().size())),
                         new Column<>("TO PAY", bill -> bill.format(bill.totalCents())),
-                        new Column<>("STATUS", bill -> withStatus ? ResultWords.status(bill) : ""),
+                        new Column<>("STATUS", bill -> withStatus ? ResultWords.status(ledger, bill) : ""),
                         new Column<>("CONTACT", bill -> contacts.text(bill.guest()))));
     }
 
@@ -100,7 +100,7 @@ final class LedgerTables {
             lines.add((paid.cents() < 0 ? "Refunded " : "Paid ") + bill.format(Math.abs(paid.cents())) + " ("
                     + paid.method().word() + ", entry " + paid.entry() + ")");
         }
-        lines.add("Total " + bill.format(bill.totalCents()) + ": " + ResultWords.status(bill));
+        lines.add("Total " + bill.format(bill.totalCents()) + ": " + ResultWords.status(ledger, bill));
         return lines.stream().map(PlainText::line).toList();
     }
 

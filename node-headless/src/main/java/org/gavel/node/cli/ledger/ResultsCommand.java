@@ -20,7 +20,6 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.ledger.SellerNames;
-import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.GuestContacts;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,7 +31,7 @@ import picocli.CommandLine.Parameters;
         name = "results",
         description = {
             "Shows what was sold, to whom, and what each bidder has to pay, with all corrections.",
-            "Running sales are included. One running node is enough, even days after the sale."
+            "Running sales are included. Without a quorum, it shows what is known and exits with 5."
         },
         footer = {
             "",
@@ -78,6 +77,7 @@ public final class ResultsCommand extends PersonalCommand {
             throw CliException.usage("payments belong to the whole event; use --totals without a sale");
         }
         Ledger ledger = await(house.ledger()).withSinglePremium(premiumPermille);
+        completeness.note(sale == null || bills != null ? ledger.gaps() : ledger.gapsOf(sale));
         if (sale != null
                 && ledger.sales().stream().noneMatch(one -> one.saleId().equals(sale))) {
             await(house.sale(sale)); // The cluster's refusal lets the caller resolve a title or suggest an ID.
@@ -120,7 +120,9 @@ public final class ResultsCommand extends PersonalCommand {
     }
 
     private void print(Ledger ledger, Report report) {
-        if (report.rows().isEmpty()) {
+        if (report.rows().isEmpty() && completeness.isIncomplete()) {
+            out("no result is known");
+        } else if (report.rows().isEmpty()) {
             out(sale == null ? "no auction has ended yet" : "no lot of " + sale + " has ended yet");
         } else {
             LedgerTables.results(ledger, report.rows()).forEach(this::out);
@@ -130,7 +132,7 @@ public final class ResultsCommand extends PersonalCommand {
         }
         if (!report.bills().isEmpty()) {
             out("");
-            LedgerTables.bills(report.bills(), report.withPayments(), GuestContacts.NONE)
+            LedgerTables.bills(ledger, report.bills(), report.withPayments(), GuestContacts.NONE)
                     .forEach(this::out);
         }
         report.totals().forEach(total -> out(LedgerTables.raised(total)));
@@ -140,7 +142,7 @@ public final class ResultsCommand extends PersonalCommand {
         if (json()) {
             all.forEach(total -> out(GSON.toJson(LedgerJson.total(total))));
         } else if (all.isEmpty()) {
-            out("nothing has been sold or charged yet");
+            out(completeness.isIncomplete() ? "no sale or charge is known" : "nothing has been sold or charged yet");
         } else {
             for (GrandTotal total : all) {
                 if (total != all.get(0)) {
@@ -158,6 +160,6 @@ public final class ResultsCommand extends PersonalCommand {
                 .forEach(id -> context.lines()
                         .err(id + (ledger.isCancelled(id) ? " is cancelled" : " is left out of the bills")
                                 + "; 'ledger --include " + id + "' takes it back in"));
-        ledger.warnings().forEach(warning -> context.lines().err(PlainText.line(warning)));
+        completeness.warn(ledger);
     }
 }

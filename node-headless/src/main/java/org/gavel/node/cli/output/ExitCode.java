@@ -7,6 +7,8 @@ public final class ExitCode {
     /** Wrong usage or input. */
     public static final int USAGE = 2;
     public static final int REFUSED = 4;
+    /** The answer may lack something, or a change has not reached every node. */
+    public static final int INCOMPLETE = 5;
     /** As a shell reports a program that Ctrl-C ended. */
     public static final int INTERRUPTED = 130;
 

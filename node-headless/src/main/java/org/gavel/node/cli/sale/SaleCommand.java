@@ -5,8 +5,10 @@ import java.math.BigDecimal;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.gavel.node.cli.command.PersonalCommand;
-import org.gavel.node.cli.command.QuorumWarning;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.cli.output.TerminalColumns;
@@ -14,6 +16,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
@@ -33,13 +36,16 @@ import picocli.CommandLine.Parameters;
             "  gavel-node sale evening-1 --json"
         })
 public final class SaleCommand extends PersonalCommand {
+    /** A client looks for a quorum for 600 ms before it asks a node without one. */
+    private static final long STATUS_WAIT_MS = 1_500;
+
     @Parameters(paramLabel = "AUCTION", description = "the sale's ID, as shown by 'list'")
     String sale;
 
     @Override
     public int run(AuctionHouse house) {
         SaleInfo info = await(house.sale(sale));
-        QuorumWarning.askAndPrint(house, context.lines());
+        completeness.note(await(gaps(house, info)));
         if (json()) {
             JsonObject head = GSON.toJsonTree(info).getAsJsonObject();
             head.remove("lots");
@@ -67,6 +73,21 @@ public final class SaleCommand extends PersonalCommand {
         info.lots().forEach(lot -> rows.add(row(info, lot)));
         TerminalColumns.aligned(rows, 8).forEach(this::out);
         return ExitCode.DONE;
+    }
+
+    /** A running sale is read from its auctioneer, so it is shown even if no node answers for the ring. */
+    private static CompletableFuture<List<String>> gaps(AuctionHouse house, SaleInfo sale) {
+        CompletableFuture<List<String>> gaps = house.status().thenApply(status -> Stream.concat(
+                        status.auctions().stream()
+                                .filter(one -> one.auctionId().equals(sale.saleId()) && one.standsStill())
+                                .map(paused -> "The sale has no quorum, so its latest bids may be missing."),
+                        Stream.ofNullable(status.doubt()))
+                .toList());
+        List<String> unanswered = List.of("No manager answers, so the latest changes may be missing.");
+        gaps = gaps.exceptionally(failure -> unanswered);
+        return sale.phase() == SalePhase.FINISHED
+                ? gaps
+                : gaps.completeOnTimeout(List.of(), STATUS_WAIT_MS, TimeUnit.MILLISECONDS);
     }
 
     private static String head(SaleInfo sale) {

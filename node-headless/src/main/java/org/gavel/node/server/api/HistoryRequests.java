@@ -59,11 +59,13 @@ final class HistoryRequests {
     private final NodeContext context;
     private final CurrentRing current;
     private final Auctions auctions;
+    private final RingHealth health;
 
-    HistoryRequests(NodeContext context, CurrentRing current, Auctions auctions) {
+    HistoryRequests(NodeContext context, CurrentRing current, Auctions auctions, RingHealth health) {
         this.context = context;
         this.current = current;
         this.auctions = auctions;
+        this.health = health;
     }
 
     Message.Reply answer(RequestKind kind, NodeRef client, Message.Request request) {
@@ -142,7 +144,9 @@ final class HistoryRequests {
                         history,
                         auction.assignment().item().sale() != null,
                         history.wasStaff(asker) || isStaffEverywhere(client, asker),
-                        HistoryPage.Status.OVER,
+                        health.isManagerWithQuorum() || health.isElecting()
+                                ? HistoryPage.Status.OVER
+                                : HistoryPage.Status.UNCONFIRMED,
                         lineage(current.ring().foundation(), current.ring().group()),
                         paddle -> RemovalPreview.of(List.of(), history, paddle),
                         (lot, paddle) -> new RemovalPreview(List.of(), List.of())));

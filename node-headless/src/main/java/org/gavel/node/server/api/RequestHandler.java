@@ -71,7 +71,7 @@ public final class RequestHandler {
         lists = new ListRequests(context, current, reporter, this::pollReply);
         items = new ItemRequests(context, current);
         backups = new BackupRequests(context, current, auctions);
-        histories = new HistoryRequests(context, current, auctions);
+        histories = new HistoryRequests(context, current, auctions, health);
     }
 
     public void onRequest(NodeRef client, Message.Request request) {

@@ -17,6 +17,7 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Gap;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.PaymentMethod;
@@ -121,7 +122,7 @@ record PrintSamples(GuestLanguage words, UnaryOperator<String> typed) {
                     "",
                     step.apply(Ledger.of(sales, List.copyOf(entries)))));
         }
-        Ledger ledger = Ledger.of(sales, entries).withGaps(List.of("A sale does not answer."));
+        Ledger ledger = Ledger.of(sales, entries).withGaps(List.of(Gap.ofAll("A sale does not answer.")));
         return new BillsPage(words).document(ledger, event(), ledger.bills(), DAY);
     }
 

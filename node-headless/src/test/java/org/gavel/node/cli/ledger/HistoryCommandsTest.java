@@ -183,7 +183,9 @@ class HistoryCommandsTest {
 
         run("bids", "sale-1");
 
-        assertThat(program.out).containsExactly("sale-1 " + words);
+        assertThat(program.out.get(0)).isEqualTo("sale-1 " + words);
+        assertThat(program.out.subList(1, program.out.size()))
+                .isEqualTo(words.endsWith("on record") ? List.of("This answer may be incomplete.") : List.of());
     }
 
     private void answerWithEmptyHistory(HistoryPage.Status status, int unrecorded) {

@@ -303,7 +303,7 @@ class LedgerCommandsTest {
         world.livingNodes().stream().skip(1).forEach(SimulatedNode::powerOff);
         world.run(30_000);
 
-        succeed("results --save @r.csv");
+        assertThat(run("results --save @r.csv")).isEqualTo(5);
 
         assertThat(program.err.toString()).contains("read-only", "r.csv.1.bak");
         assertThat(folder.resolve("r.csv")).content(StandardCharsets.UTF_8).contains("possibly incomplete");

@@ -21,6 +21,7 @@ import org.gavel.protocol.host.Host;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.CheckedIn;
 import org.gavel.protocol.ledger.EntryJson;
+import org.gavel.protocol.ledger.Gap;
 import org.gavel.protocol.ledger.LabCurrency;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
@@ -59,9 +60,9 @@ public final class LedgerReader {
      * What is known about one auction.
      *
      * @param result null if nothing is known
-     * @param gap a warning that purchases may be missing, or null
+     * @param gap why purchases may be missing, or null
      */
-    private record Part(SaleResult result, String gap) {}
+    private record Part(SaleResult result, Gap gap) {}
 
     /** The last state of a sale that was read, and its result. */
     private record Known(SaleInfo sale, SaleResult result) {
@@ -246,19 +247,19 @@ public final class LedgerReader {
         labCurrency = LabCurrency.of(currency, results, entries, guests);
         Ledger current =
                 (last == null ? Ledger.EMPTY : last).updated(labCurrency.sales(), labCurrency.entries(), guests);
-        List<String> gaps = new ArrayList<>(parts.stream()
+        List<Gap> gaps = new ArrayList<>(parts.stream()
                 .filter(part -> part.result() == null
                         || !current.isExcluded(part.result().saleId()))
                 .map(Part::gap)
                 .filter(Objects::nonNull)
                 .toList());
         if (page.doubt() != null) {
-            gaps.add(page.doubt());
+            gaps.add(Gap.ofAll(page.doubt()));
         }
         long forgotten = page.forgotten();
         if (forgotten > 0) {
-            gaps.add("The cluster has forgotten its oldest " + (forgotten == 1 ? "auction" : forgotten + " auctions")
-                    + ", so those purchases are missing from the bills. Use results that were saved earlier.");
+            gaps.add(Gap.ofAll("The cluster has forgotten its oldest " + (forgotten == 1 ? "auction" : forgotten + " auctions")
+                    + ", so those purchases are missing from the bills. Use results that were saved earlier."));
         }
         last = current.withGaps(gaps);
         return last;
@@ -272,10 +273,10 @@ public final class LedgerReader {
         if (withoutLots) {
             return done(
                     new SaleResult(auction.auctionId(), auction.title(), "", 0, false, true, List.of(), List.of()),
-                    "The cluster does not have the lots of " + SaleTitles.quoted(auction.title())
+                    Gap.ofSale(auction.auctionId(), "The cluster does not have the lots of " + SaleTitles.quoted(auction.title())
                             + ", because the sale "
                             + (auction.status().isCalledOff() ? "was cancelled" : "is too old")
-                            + ". Its purchases are missing from the bills. Leave the sale out to accept that.");
+                            + ". Its purchases are missing from the bills. Leave the sale out to accept that."));
         }
         if (auction.status().isCalledOff()) {
             return done(null, null);
@@ -284,9 +285,9 @@ public final class LedgerReader {
             return done(
                     SaleResults.of(auction),
                     auction.standsStill()
-                            ? SaleTitles.quoted(auction.title())
+                            ? Gap.ofSale(auction.auctionId(), SaleTitles.quoted(auction.title())
                                     + " cannot be reached, so its result may be missing from the bills. "
-                                    + "Check that its nodes are running."
+                                    + "Check that its nodes are running.")
                             : null);
         }
         // A sale that is known to be waiting for its nodes would delay every reading by the whole timeout.
@@ -336,13 +337,13 @@ public final class LedgerReader {
             }
             return new Part(
                     latest == null ? null : SaleResults.interrupted(latest.sale()),
-                    SaleTitles.quoted(auction.title()) + " cannot be reached, so its "
+                    Gap.ofSale(auction.auctionId(), SaleTitles.quoted(auction.title()) + " cannot be reached, so its "
                             + (latest == null ? "purchases are" : "latest purchases may be")
-                            + " missing from the bills. Check that its nodes are running.");
+                            + " missing from the bills. Check that its nodes are running."));
         });
     }
 
-    private static CompletableFuture<Part> done(SaleResult result, String gap) {
+    private static CompletableFuture<Part> done(SaleResult result, Gap gap) {
         return CompletableFuture.completedFuture(new Part(result, gap));
     }
 }
