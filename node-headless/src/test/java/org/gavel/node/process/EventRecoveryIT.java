@@ -164,8 +164,8 @@ class EventRecoveryIT {
         // The command asks to be run again if a computer is slow to confirm.
         Eventually.SLOWLY.sees(
                 "every computer confirms",
-                () -> desks.succeed(1, "erase-names --yes --event Fair"),
-                said -> !said.contains("Not confirmed"));
+                () -> desks.run(1, "erase-names --yes --event Fair"),
+                said -> said.exitCode() == 0);
 
         assertThat(filesWith("Zenobia", desks.folder(1))).isEmpty();
         assertThat(filesWith("Zenobia", desks.folder(2))).isEmpty();
@@ -308,7 +308,8 @@ class EventRecoveryIT {
         desks.resume(3);
 
         ProcessCluster.Ended alone =
-                Eventually.SLOWLY.sees("the node answers", () -> desks.run(3, LEDGER), ended -> ended.exitCode() == 0);
+                Eventually.SLOWLY.sees("the node answers", () -> desks.run(3, LEDGER), ended -> ended.out().contains("may be incomplete"));
+        assertThat(alone.exitCode()).isEqualTo(5);
         assertThat(alone.out()).doesNotContain("cash");
         assertThat(alone.err()).contains("what was entered last may be missing");
         desks.awaitStatus(3, "Resume the event on Desk 1 or Desk 2");

@@ -49,6 +49,8 @@ public enum RequestKind {
     WEB("web", Trait.QUERY, Trait.EVERY_NODE, Trait.POLLED_BY_WEB_NODES),
     /** Asks a node which erasure it has completed on its own disk. */
     ERASED("erased", Trait.QUERY, Trait.EVERY_NODE),
+    /** Asks for the nodes that have left the ring with its data. */
+    FORMER_MEMBERS("former-members", Trait.QUERY),
     /** Asks a node for the committed state of its replica of an auction. */
     REPLICA("replica", Trait.QUERY, Trait.EVERY_NODE),
     /** Asks a node which of its auctions have lost their quorum, and what it has of them. */

@@ -24,6 +24,7 @@ import org.gavel.desktop.ui.Notice;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.event.EventSentences;
 import org.gavel.node.event.LocalChecks;
+import org.gavel.protocol.client.Erasure;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.Computer;
@@ -80,7 +81,7 @@ public final class EndingDialogs {
                         ERASE,
                         "Erase the guests' names?",
                         "On all computers of the event, the guests become Guest A, Guest B and so on, and their phone numbers"
-                                + " and e-mail addresses are removed. This cannot be undone. Paddles, amounts and donors'"
+                                + " and e-mail addresses are removed. All phones are signed out. This cannot be undone. Paddles, amounts and donors'"
                                 + " names stay, and so do backups and the files that you have saved.",
                         "Erase the names",
                         "Keep them"),
@@ -110,8 +111,8 @@ public final class EndingDialogs {
         EventSentences.original(eventName).ifPresent(elsewhere::add);
         desk.event().flatMap(event -> otherVersion(event.local())).ifPresent(elsewhere::add);
         return elsewhere.isEmpty()
-                ? Notice.of("The names are erased", "No computer of the event has them any more.")
-                : Notice.warning("The names are erased, but copies may remain", String.join("\n\n", elsewhere));
+                ? Notice.of("The names are erased", "No computer of the event has them any more. " + Erasure.SIGNED_OUT)
+                : Notice.warning("The names are not erased everywhere", String.join("\n\n", elsewhere) + "\n\n" + Erasure.SIGNED_OUT);
     }
 
     /** Deletes an event from this computer. It need not be open or running. */

@@ -2,6 +2,7 @@ package org.gavel.node.cli.ledger;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.output.CliException;
@@ -11,6 +12,7 @@ import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.event.EventSentences;
 import org.gavel.protocol.client.Erasure;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.text.PlainText;
@@ -25,18 +27,18 @@ import picocli.CommandLine.Option;
         name = "erase-names",
         description = {
             "Removes the names and contact details of guests from every node's disk, and says what remains.",
-            "Paddles and amounts stay. This cannot be undone, so save the results first."
+            "Paddles and amounts stay, and all phones are signed out. This cannot be undone, so save the results first.",
+            "It exits with 5 if a node or a computer may still have the names."
         },
         footer = {"", "Example:", "  gavel-node results --save results.csv", "  gavel-node erase-names"})
 public final class EraseNamesCommand extends ClientCommand {
-    private static final String RISK = "Erasing the guests' names cannot be undone. If you still need them, "
+    private static final String RISK = "Erasing the guests' names signs out all phones, and cannot be undone. If you still need the names, "
             + "save them first with 'results --save FILE'.";
     private static final List<String> REMAINS = List.of(
             "paddles, bidder IDs, amounts and times",
             "the lots with their donors' names, and the texts of extra charges",
             "the names of operators and nodes",
             "the winners' names in the PostgreSQL table gavel_results, if the cluster uses a database",
-            "all names on any node that is not listed as erased; it erases them when it rejoins this cluster",
             "backups, other versions of a restored event, console logs, recordings, guest lists, and saved results, bills and cards",
             "whatever is stored on each bidder's and clerk's own computer",
             "deleted data that a recovery tool may find on a disk that is not encrypted");
@@ -61,8 +63,10 @@ public final class EraseNamesCommand extends ClientCommand {
         }
         EventProfile event = await(house.currentWebDirectory()).event();
         Erasure erasure = await(house.eraseNames());
-        report(erasure, StrayCopies.after(erasure, event));
-        return ExitCode.DONE;
+        StrayCopies computers = StrayCopies.after(erasure, event);
+        boolean isComplete = erasure.isComplete() && computers.names().isEmpty();
+        report(erasure, computers, isComplete);
+        return isComplete ? ExitCode.DONE : ExitCode.INCOMPLETE;
     }
 
     private void warn(int bills, String state) {
@@ -73,23 +77,32 @@ public final class EraseNamesCommand extends ClientCommand {
         }
     }
 
-    private void report(Erasure erasure, StrayCopies computers) {
+    private void report(Erasure erasure, StrayCopies computers, boolean isComplete) {
+        List<String> departed = erasure.departed().stream().map(NodeRef::name).toList();
         if (json()) {
             out(
                     Json.object(
                             "confirmed", Json.array(erasure.confirmed(), NodeInfo::name),
-                            "unconfirmed", Json.array(erasure.unconfirmed(), NodeInfo::name),
+                            "unconfirmed", Json.array(Stream.concat(erasure.unconfirmed().stream().map(NodeInfo::name), departed.stream()).toList(), name -> name),
                             "unreachedComputers", Json.array(computers.names(), name -> name),
-                            "remains", Json.array(REMAINS, line -> line)),
+                            "remains", Json.array(REMAINS, line -> line),
+                            "incomplete", isComplete ? null : true),
                     "");
             return;
         }
-        out("The guests are now called Guest A, Guest B and so on, and their contact details are gone.");
+        out(isComplete
+                ? "The guests are now called Guest A, Guest B and so on, and their contact details are gone."
+                : "The guests are now called Guest A, Guest B and so on, but the names are not erased everywhere.");
+        out(Erasure.SIGNED_OUT);
         if (!erasure.confirmed().isEmpty()) {
             out("Erased on: " + names(erasure.confirmed()));
         }
         if (!erasure.unconfirmed().isEmpty()) {
             out("Not confirmed by: " + names(erasure.unconfirmed()) + ". Switch them on and run this command again.");
+        }
+        if (!departed.isEmpty()) {
+            out(PlainText.line("Left the cluster with the names: " + String.join(", ", departed)
+                    + ". Start each of these nodes and run this command again, or delete its data folder."));
         }
         EventSentences.of(computers).forEach(paragraph -> out(PlainText.line(paragraph)));
         out("What remains:");

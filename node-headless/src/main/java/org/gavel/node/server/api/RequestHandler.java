@@ -21,6 +21,7 @@ import org.gavel.protocol.monitor.MonitorJson;
 import org.gavel.protocol.monitor.Watchers;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.wire.Compression;
+import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.RequestKind;
 
@@ -143,6 +144,7 @@ public final class RequestHandler {
                 webPages.answer(request, answersForRing())
                         .ifPresent(page -> reply(client, request, ReplyCode.OK, page));
             case ERASED -> reply(client, request, ReplyCode.OK, eraser.completed());
+            case FORMER_MEMBERS -> reply(client, request, ReplyCode.OK, Json.object("nodes", current.ring().state().formerMembers().toJson()).toString());
             case REPLICA -> reply(client, request, ReplyCode.OK, replicaState(request));
             case SURVIVOR -> reply(client, request, ReplyCode.OK, GSON.toJson(survivorReport()));
             case HISTORY, REPLICA_HISTORY, LATE_BID ->

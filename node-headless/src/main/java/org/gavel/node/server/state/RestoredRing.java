@@ -31,6 +31,7 @@ public final class RestoredRing {
         JsonObject json = saved.toJson();
         json.add("view", view.toJson());
         json.remove("machines");
+        json.remove(FormerMembers.FIELD);
         json.add("auctions", Json.array(saved.directory().auctions(), auction -> {
             DirectoryEntry staffed = auction.stage().isOver()
                     ? auction.asFreed()

@@ -53,6 +53,7 @@ public final class RingState implements RingMachine {
     private final RequestAnswers answers = new RequestAnswers();
     private final ItemState items = new ItemState(answers);
     private final AccessState access = new AccessState();
+    private final FormerMembers formerMembers = new FormerMembers();
     private final DirectoryState directory;
     private final EventState event;
     private RingView view = RingView.NONE;
@@ -90,6 +91,10 @@ public final class RingState implements RingMachine {
 
     public AccessState access() {
         return access;
+    }
+
+    public FormerMembers formerMembers() {
+        return formerMembers;
     }
 
     // ---------------------------------------------------------------- the ring as a whole
@@ -152,11 +157,16 @@ public final class RingState implements RingMachine {
 
     /** A payload that is not a view leaves the view as it was. */
     private RingOutcome configure(LogEntry entry) {
+        RingView before = view;
         try {
             view = ViewPayload.in(entry);
         } catch (MalformedException e) {
             return RingOutcome.rejected("config", e.getMessage());
         }
+        if (hasUsersData() && !event.profile().isEvent()) { // An event's profile keeps track of its computers.
+            formerMembers.addLeavers(before, view);
+        }
+        formerMembers.removeMembers(view);
         event.web().onView(view);
         directory.onView();
         return RingOutcome.accepted("config");
@@ -290,6 +300,7 @@ public final class RingState implements RingMachine {
     JsonObject toJson() {
         JsonObject own = Json.object("view", view.toJson(), "founded", founded, "dissolved", dissolved);
         Json.add(own, "answers", answers.toJson(), "erasure", erasure.isEmpty() ? null : erasure);
+        Json.add(own, FormerMembers.FIELD, formerMembers.isEmpty() ? null : formerMembers.toJson());
         Map<String, JsonElement> fields = new LinkedHashMap<>();
         Stream.of(own, items.toJson(), directory.toJson(), event.toJson(), access.toJson())
                 .forEach(part -> fields.putAll(part.asMap()));
@@ -303,7 +314,7 @@ public final class RingState implements RingMachine {
     @Override
     public void restore(byte[] snapshot) throws MalformedException {
         JsonFields in = JsonFields.parse(snapshot, "the ring's snapshot");
-        List.of(read(in), items.read(in), directory.read(in), event.read(in), access.read(in))
+        List.of(read(in), items.read(in), directory.read(in), event.read(in), access.read(in), formerMembers.read(in))
                 .forEach(Runnable::run);
     }
 

@@ -12,9 +12,12 @@ import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.Erasure;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.host.Host;
+import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.ring.NodeJson;
+import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.RequestKind;
@@ -26,7 +29,7 @@ public final class ErasureCalls {
 
     private static final long POLL_MS = 250;
 
-    private record Poll(long id, List<NodeInfo> members, Set<Uid> confirmed, CompletableFuture<Erasure> answer) {
+    private record Poll(long id, List<NodeInfo> members, List<NodeRef> departed, Set<Uid> confirmed, CompletableFuture<Erasure> answer) {
         List<NodeInfo> members(boolean haveConfirmed) {
             return members.stream()
                     .filter(node -> confirmed.contains(Uid.parseHex(node.uid())) == haveConfirmed)
@@ -49,15 +52,23 @@ public final class ErasureCalls {
 
     /** Lists the members first, so that one that fails during the erasure is reported as unconfirmed. */
     public CompletableFuture<Erasure> erase(Supplier<CompletableFuture<ClusterStatus>> status) {
+        return status.get().thenCompose(before -> calls.call(RequestKind.FORMER_MEMBERS, "{}")
+                .thenApply(body -> ReplyJson.parse(body, json -> json.list("nodes", RingView.MEMBERS_MAX, NodeJson::readNode)))
+                .thenCompose(former -> erase(before.nodes(), former)));
+    }
+
+    private CompletableFuture<Erasure> erase(List<NodeInfo> members, List<NodeRef> former) {
         long id = host.random();
         String argument = Json.object("erasure", Long.toHexString(id)).toString();
-        return status.get().thenCompose(before -> calls.call(RequestKind.ERASE_NAMES, argument)
-                .thenCompose(body -> {
-                    Poll poll = new Poll(id, before.nodes(), new HashSet<>(), new CompletableFuture<>());
-                    polls.put(id, poll);
-                    ask(poll, host.nowMs() + CONFIRM_MS);
-                    return poll.answer();
-                }));
+        List<NodeRef> departed = former.stream()
+                .filter(node -> members.stream().noneMatch(member -> member.uid().equals(node.uid().toString())))
+                .toList();
+        return calls.call(RequestKind.ERASE_NAMES, argument).thenCompose(body -> {
+            Poll poll = new Poll(id, members, departed, new HashSet<>(), new CompletableFuture<>());
+            polls.put(id, poll);
+            ask(poll, host.nowMs() + CONFIRM_MS);
+            return poll.answer();
+        });
     }
 
     private void ask(Poll poll, long deadlineMs) {
@@ -84,6 +95,6 @@ public final class ErasureCalls {
 
     private void finish(Poll poll) {
         polls.remove(poll.id());
-        poll.answer().complete(new Erasure(poll.members(true), poll.members(false)));
+        poll.answer().complete(new Erasure(poll.members(true), poll.members(false), poll.departed()));
     }
 }
