@@ -8,7 +8,6 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWay;
-import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.RefusedException;
@@ -31,6 +30,8 @@ public record SaleOpening(String saleId, long group, Stage stage) {
         BEGUN
     }
 
+    private record Earlier(long group, SaleInfo sale) {}
+
     /** Creates the sale, or finds the one that an earlier attempt created. */
     public static CompletableFuture<SaleOpening> start(AuctionHouse house, SaleRequest request, List<SaleLot> lots) {
         return house.startSale(request)
@@ -39,7 +40,7 @@ public record SaleOpening(String saleId, long group, Stage stage) {
                         ? earlier(house, request, lots)
                                 .exceptionallyCompose(other -> CompletableFuture.failedFuture(
                                         cause(other) instanceof RefusedException ? refusal : other))
-                                .thenApply(found -> found.orElseThrow(() -> refusal))
+                                .thenApply(found -> resume(found.orElseThrow(() -> refusal), lots))
                         : CompletableFuture.failedFuture(failure));
     }
 
@@ -47,21 +48,33 @@ public record SaleOpening(String saleId, long group, Stage stage) {
         return failure instanceof CompletionException ? failure.getCause() : failure;
     }
 
-    private static CompletableFuture<Optional<SaleOpening>> earlier(
+    private static CompletableFuture<Optional<Earlier>> earlier(
             AuctionHouse house, SaleRequest request, List<SaleLot> lots) {
         return house.status().thenCompose(status -> status.auctions().stream()
                 .filter(one -> one.itemId().equals(request.name()))
                 .filter(one -> one.isSale() && one.status() != AuctionStatus.FINISHED)
                 .findFirst()
                 .map(auction -> house.sale(auction.auctionId())
-                        .thenApply(sale -> Optional.of(of(auction, sale)).filter(any -> isSame(sale, request, lots))))
+                        .thenApply(sale -> Optional.of(new Earlier(auction.group(), sale))
+                                .filter(any -> isSame(sale, request, lots))))
                 .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
     }
 
-    private static SaleOpening of(AuctionInfo auction, SaleInfo sale) {
+    /**
+     * Refuses a prepared sale whose reserves or increments are not the list's, because either may be the right ones.
+     */
+    private static SaleOpening resume(Earlier earlier, List<SaleLot> lots) {
+        SaleInfo sale = earlier.sale();
         Stage stage =
                 sale.phase() != SalePhase.PREPARED ? Stage.BEGUN : sale.lots().isEmpty() ? Stage.CREATED : Stage.LISTED;
-        return new SaleOpening(sale.saleId(), auction.group(), stage);
+        for (SaleLot row : stage == Stage.LISTED ? lots : List.<SaleLot>of()) {
+            if (!sale.listed(row.number()).pricing().equals(row.pricing())) {
+                throw new RefusedException(sale.saleId() + " is already prepared, with another reserve or increment"
+                        + " for lot " + row.number() + "; update it from the list with 'sell --into " + sale.saleId()
+                        + "', or begin it as it is with 'clerk " + sale.saleId() + " begin'");
+            }
+        }
+        return new SaleOpening(sale.saleId(), earlier.group(), stage);
     }
 
     private static boolean isSame(SaleInfo sale, SaleRequest request, List<SaleLot> lots) {

@@ -260,10 +260,6 @@ public final class SellCommand extends BidderCommand {
         }
         if (sale.stage() == SaleOpening.Stage.CREATED) {
             sendLotsOrEnd(house, sale.saleId(), lots);
-        } else {
-            context.lines()
-                    .err(sale.saleId() + " was already prepared, and begins with the reserves and increments that it"
-                            + " has; 'sell --into' changes them");
         }
         // The pictures come first, so that no lot's time runs while they are scaled.
         Optional<Runnable> pictureResult = folder.map(files -> pictures.publishOrWarn(sale.saleId(), files));

@@ -78,4 +78,19 @@ class PreparedSaleTest {
         clerk(0, "sold");
         assertThat(terminal.run("results --as clara --json")).contains("CHF").doesNotContain("USD");
     }
+
+    @Test
+    void shouldNotBeginAPreparedSaleWithOtherReservesThanTheListHas(@TempDir Path lists) throws IOException {
+        Path list = Files.writeString(lists.resolve("art.csv"), "lot,title,start price,reserve\n1,Portrait,40,50\n");
+        String sell = "sell " + list + " --way live --name art";
+        terminal.run(sell + " --prepare");
+
+        Files.writeString(list, "lot,title,start price,reserve\n1,Portrait,40,500\n");
+        assertThat(terminal.run(4, sell)).contains("--into art-1");
+        assertThat(terminal.run("sale art-1")).contains("prepared");
+
+        terminal.run("sell " + list + " --into art-1");
+        terminal.run(sell);
+        assertThat(terminal.run("sale art-1")).contains("running");
+    }
 }
