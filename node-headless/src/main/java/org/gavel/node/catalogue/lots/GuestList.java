@@ -130,25 +130,35 @@ public record GuestList(List<Guest> guests, List<Guest> unnumbered, List<String>
      * contact details from their former holders come first.
      */
     public List<String> renames(Ledger ledger, GuestContacts known) {
-        Ledger unmerged = ledger.unmerged();
-        List<String> warnings = new ArrayList<>();
-        List<String> others = new ArrayList<>();
-        for (Guest guest : guests) {
-            List<String> names = unmerged.guests(guest.paddle()).stream()
-                    .map(holder -> holder.name())
-                    .toList();
-            if (names.size() == 1 && !List.of("", guest.name()).contains(names.get(0))) {
-                String sentence =
-                        "paddle " + guest.paddle() + " changes its name from " + names.get(0) + " to " + guest.name();
-                if (guest.contact().orElse(known.of(guest.paddle())).equals(guest.contact())) {
-                    others.add(sentence);
-                } else {
-                    warnings.add(
-                            sentence + ", and keeps its contact details; change them if they are not this guest's");
-                }
-            }
-        }
-        return Stream.concat(warnings.stream(), others.stream()).toList();
+        return Stream.concat(
+                        inheritedContacts(ledger, known).stream(),
+                        guests.stream()
+                                .filter(guest -> !inheritsContact(guest, known))
+                                .flatMap(guest -> rename(guest, ledger).stream()))
+                .toList();
+    }
+
+    /** Returns a sentence for each paddle that gets another name, but keeps contact details that the list lacks. */
+    public List<String> inheritedContacts(Ledger ledger, GuestContacts known) {
+        return guests.stream()
+                .filter(guest -> inheritsContact(guest, known))
+                .flatMap(guest -> rename(guest, ledger).stream())
+                .map(sentence -> sentence + ", and keeps its contact details; change them if they are not this guest's")
+                .toList();
+    }
+
+    private static boolean inheritsContact(Guest guest, GuestContacts known) {
+        return !guest.contact().orElse(known.of(guest.paddle())).equals(guest.contact());
+    }
+
+    private static Optional<String> rename(Guest guest, Ledger ledger) {
+        List<String> names = ledger.unmerged().guests(guest.paddle()).stream()
+                .map(holder -> holder.name())
+                .toList();
+        return names.size() == 1 && !List.of("", guest.name()).contains(names.get(0))
+                ? Optional.of(
+                        "paddle " + guest.paddle() + " changes its name from " + names.get(0) + " to " + guest.name())
+                : Optional.empty();
     }
 
     /** Returns the lines that say how the list was read, followed by the notes. */

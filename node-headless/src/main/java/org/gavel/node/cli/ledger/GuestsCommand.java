@@ -23,6 +23,7 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.Digits;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.GuestContact;
+import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
@@ -117,6 +118,11 @@ public final class GuestsCommand extends EntryCommand {
 
     @Option(names = "--open-check-in", description = "let new guests check in again")
     boolean openCheckIn;
+
+    @Option(
+            names = "--yes",
+            description = "with --import: do not ask, even if a renamed paddle keeps its contact details")
+    boolean yes;
 
     @Mixin
     ListOptions list;
@@ -297,6 +303,11 @@ public final class GuestsCommand extends EntryCommand {
         guests.unnumberedNote().ifPresent(note -> notice(note + "; --number-guests gives them paddles"));
         Ledger before = await(house.ledger());
         List<Change> changes = guests.namings(before);
+        GuestContacts known = await(house.visibleContacts());
+        List<String> inherited = guests.inheritedContacts(before, known);
+        if (!inherited.isEmpty() && !yes) {
+            Question.ask(context, PlainText.line(String.join("; ", inherited)) + ".", "Import the list?");
+        }
         if (changes.isEmpty()) {
             notice("all guests on the list already have their names");
         }
@@ -304,7 +315,7 @@ public final class GuestsCommand extends EntryCommand {
         for (Change change : changes) {
             after = recordAndShow(house, change);
         }
-        guests.renames(before, await(house.visibleContacts())).forEach(this::notice);
+        guests.renames(before, known).forEach(this::notice);
         List<GuestList.Guest> withContacts = guests.withContacts();
         if (!withContacts.isEmpty()) {
             await(house.setContacts(GuestList.contactChanges(withContacts, await(house.contacts()))));
@@ -321,7 +332,10 @@ public final class GuestsCommand extends EntryCommand {
         if (json()) {
             table.objects().forEach(guest -> out(GSON.toJson(guest)));
         } else if (ledger.guests().isEmpty()) {
-            out(ledger.isIncomplete() ? "no guest is known" : "there are no guests yet; 'guests 47 Anna Berger' adds one");
+            out(
+                    ledger.isIncomplete()
+                            ? "no guest is known"
+                            : "there are no guests yet; 'guests 47 Anna Berger' adds one");
         } else {
             table.lines().forEach(this::out);
         }

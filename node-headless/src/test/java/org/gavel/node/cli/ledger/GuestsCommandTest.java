@@ -104,8 +104,11 @@ class GuestsCommandTest {
         assertThat(terminal.run("guests --import @couple.csv")).doesNotContain("changes its name");
 
         Files.writeString(folder.resolve("couple.csv"), "Paddle,Name\n72,Cy Roth\n");
-        assertThat(terminal.run("guests --import @couple.csv"))
-                .contains("from Bo Lind to Cy Roth, and keeps its contact");
+        assertThat(terminal.run(2, "guests --import @couple.csv"))
+                .contains("from Bo Lind to Cy Roth, and keeps its contact", "--yes");
+        assertThat(terminal.run("ledger")).doesNotContain("Cy Roth");
+        terminal.run("guests --import @couple.csv --yes");
+        assertThat(terminal.run("ledger")).contains("Cy Roth");
     }
 
     @Test
