@@ -49,6 +49,7 @@ import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.wire.ClusterListing;
@@ -174,6 +175,25 @@ class EventWindowTest {
             open(screen);
             awaitText("#" + Ids.BANNERS, doubt);
         }
+    }
+
+    @Test
+    void shouldCallNeitherABillNorTheTotalFinalWithoutAQuorum() {
+        FakeLedger books = event.books;
+        books.append(books.ledger().changes().name(17, "Ada"), "");
+        Guest ada = books.ledger().guest("17");
+        books.append(books.ledger().changes().charge(ada, "Donation", 80_00, "€"), "");
+        books.append(books.ledger().changes().pay(ada, PaymentMethod.CASH), "");
+        books.loseQuorum();
+        openEvent();
+        awaitText(".gavel", "raised; may be incomplete");
+
+        open(ScreenId.CHECKOUT);
+        type("checkout-search", "17");
+
+        awaitText(".gavel", "This bill may be incomplete");
+        awaitText(".gavel", "The bills may be incomplete");
+        awaitText(".gavel", "No unpaid bill is known.");
     }
 
     @Test
@@ -423,9 +443,11 @@ class EventWindowTest {
         openEvent();
         choose("event-erase-item");
         awaitText("#erase-names-save", "Save the results first…");
+        awaitPart(".gavel", "All phones are signed out. This cannot be undone.");
         press(Ids.yes(EndingDialogs.ERASE));
         await("the outcome", () -> texts(".gavel").stream()
-                .anyMatch(text -> text.startsWith("Gavel did not reach Desk 2.")));
+                .anyMatch(text -> text.startsWith("Gavel did not reach Desk 2.") && text.contains("signed out")));
+        awaitText(".gavel", "The names are not erased everywhere");
 
         TestWindow.run(() -> event.books.append(event.books.ledger().changes().name(1, "Guest A"), ""));
 

@@ -160,6 +160,7 @@ public final class CheckoutScreen implements Screen {
     @FXML
     private VBox unpaidCard;
 
+    private final Label noneUnpaid = Labels.of("", "subtle");
     private final Map<CheckoutKey, Button> buttons = new EnumMap<>(CheckoutKey.class);
     private Desk desk;
     private LedgerModel source;
@@ -260,7 +261,7 @@ public final class CheckoutScreen implements Screen {
     private void buildTables() {
         guestColumns(matches);
         guestColumns(unpaid);
-        unpaid.setPlaceholder(Labels.of("Nobody owes anything.", "subtle"));
+        unpaid.setPlaceholder(noneUnpaid);
         unpaid.setOnKeyPressed(pressed -> {
             if (pressed.getCode() == KeyCode.ENTER) {
                 open(unpaid.getSelectionModel().getSelectedItem());
@@ -374,6 +375,7 @@ public final class CheckoutScreen implements Screen {
         showEmptyState();
         showCounter();
         unpaidHeading.setText(model.unpaidHeading());
+        noneUnpaid.setText(source.ledger().isIncomplete() ? "No unpaid bill is known." : "Nobody owes anything.");
         unpaidTotals.setText(model.unpaidTotals());
         PlainTables.fill(unpaid, model.unpaid(), GuestRow::key);
     }

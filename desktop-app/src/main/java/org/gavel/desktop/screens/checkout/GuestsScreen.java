@@ -140,7 +140,7 @@ public final class GuestsScreen implements Screen {
         String counted = guests + (guests == 1 ? " guest" : " guests") + (closed ? "; check-in is closed" : "");
         count.setText(source.isLoaded() ? counted : "Loading…");
         placeholder.setText(
-                !source.isLoaded()
+                !source.isLoaded() || guests == 0 && source.ledger().isIncomplete()
                         ? "Waiting for the guest list…"
                         : guests > 0
                                 ? "No guest matches."

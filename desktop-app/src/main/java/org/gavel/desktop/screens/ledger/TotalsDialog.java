@@ -27,7 +27,7 @@ public final class TotalsDialog {
         ledger.gaps().forEach(gap -> content.getChildren().add(Labels.wrapping(gap, "callout", "warning")));
         List<GrandTotal> totals = ledger.grandTotals();
         totals.forEach(total -> add(content, total, new SellerNames(ledger)));
-        if (totals.isEmpty()) {
+        if (totals.isEmpty() && !ledger.isIncomplete()) {
             content.getChildren().add(Labels.wrapping("Nothing has been sold or charged yet."));
         }
         Overlay overlay = new Overlay("grand-total", "Totals", content, WIDTH_EM);

@@ -195,7 +195,10 @@ final class ResultsPane extends VBox implements SaleTab {
         PlainTables.fill(table, known ? by.getValue().rows(ledger, sale.info()) : List.of(), row -> row.get(0));
         BiddingStyles.set(checkout, "button", known && sale.isOver() ? "accent" : "plain");
         sum.setText(known ? ResultsView.summary(ledger, sale.info()) : "");
-        placeholder.setText(known ? "Nothing has been sold yet." : "Waiting for the results…");
+        placeholder.setText(
+                known && ledger.gapsOf(sale.info().saleId()).isEmpty()
+                        ? "Nothing has been sold yet."
+                        : "Waiting for the results…");
         saving.setDisable(!known);
         Visibility.show(known && sale.info().saleWay() != SaleWay.LIVE, paper);
         String gaps = known ? String.join(" ", ledger.gapsOf(sale.info().saleId())) : "";
