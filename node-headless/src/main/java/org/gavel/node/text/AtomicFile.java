@@ -51,7 +51,9 @@ public final class AtomicFile {
         replace(file, PrivateFiles.create(removableBeside(file)), content, Fsync.SYSTEM);
     }
 
-    /** Writes a file that anybody may see, such as a poster. It keeps its permissions, or gets those of any new file. */
+    /**
+     * Writes a file that anybody may see, such as a poster. It keeps its permissions, or gets those of any new file.
+     */
     public static void writePublicDocument(Path named, Content content) throws IOException {
         Path file = writableTarget(named);
         Path temporary = Files.createFile(removableBeside(file));

@@ -308,7 +308,8 @@ class EventRecoveryIT {
         desks.resume(3);
 
         ProcessCluster.Ended alone =
-                Eventually.SLOWLY.sees("the node answers", () -> desks.run(3, LEDGER), ended -> ended.out().contains("may be incomplete"));
+                Eventually.SLOWLY.sees("the node answers", () -> desks.run(3, LEDGER), ended -> ended.out()
+                        .contains("may be incomplete"));
         assertThat(alone.exitCode()).isEqualTo(5);
         assertThat(alone.out()).doesNotContain("cash");
         assertThat(alone.err()).contains("what was entered last may be missing");

@@ -156,7 +156,10 @@ public final class Ledger {
 
     /** Returns only those that affect the results of one sale. */
     public List<String> gapsOf(String saleId) {
-        return gaps.stream().filter(gap -> gap.affects(saleId)).map(Gap::sentence).toList();
+        return gaps.stream()
+                .filter(gap -> gap.affects(saleId))
+                .map(Gap::sentence)
+                .toList();
     }
 
     /** Returns true if nothing seems left to pay on this bill, but only as far as an incomplete ledger knows. */

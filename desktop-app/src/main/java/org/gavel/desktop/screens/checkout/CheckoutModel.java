@@ -242,7 +242,9 @@ final class CheckoutModel {
         List<Bill> bills = bills();
         return switch (key) {
             case CASH, CARD, OTHER, PART ->
-                canWrite() && !isPaying() && bills.stream().anyMatch(bill -> bill.balanceCents() != 0 && !ledger().isUnconfirmed(bill));
+                canWrite()
+                        && !isPaying()
+                        && bills.stream().anyMatch(bill -> bill.balanceCents() != 0 && !ledger().isUnconfirmed(bill));
             case COLLECTED ->
                 canWrite() && bills.stream().anyMatch(bill -> !bill.purchases().isEmpty() && !bill.isCollected());
             case NAME -> canWrite() && (guest() != null || unknownPaddle().isPresent());

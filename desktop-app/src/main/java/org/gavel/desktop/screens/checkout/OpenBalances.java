@@ -85,10 +85,7 @@ final class OpenBalances {
         takings.forEach((method, total) -> addLine(lines, "Taken (" + method.word() + ")", total));
         String heading = unpaidGuests + (unpaidGuests == 1 ? " guest has" : " guests have") + " not paid";
         String settled = counted.isIncomplete() ? "The bills may be incomplete" : "No bill is unpaid";
-        return new Summary(
-                unpaidGuests == 0 ? settled : heading,
-                String.join("\n", lines),
-                List.copyOf(rows.values()));
+        return new Summary(unpaidGuests == 0 ? settled : heading, String.join("\n", lines), List.copyOf(rows.values()));
     }
 
     private void addLine(List<String> lines, String name, Total total) {

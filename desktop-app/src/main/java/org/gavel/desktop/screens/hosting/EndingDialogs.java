@@ -112,7 +112,9 @@ public final class EndingDialogs {
         desk.event().flatMap(event -> otherVersion(event.local())).ifPresent(elsewhere::add);
         return elsewhere.isEmpty()
                 ? Notice.of("The names are erased", "No computer of the event has them any more. " + Erasure.SIGNED_OUT)
-                : Notice.warning("The names are not erased everywhere", String.join("\n\n", elsewhere) + "\n\n" + Erasure.SIGNED_OUT);
+                : Notice.warning(
+                        "The names are not erased everywhere",
+                        String.join("\n\n", elsewhere) + "\n\n" + Erasure.SIGNED_OUT);
     }
 
     /** Deletes an event from this computer. It need not be open or running. */

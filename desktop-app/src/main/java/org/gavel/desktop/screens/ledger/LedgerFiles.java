@@ -54,7 +54,9 @@ public final class LedgerFiles {
     /** @param name the suggested file name, without its extension */
     public void bills(Ledger ledger, List<Bill> bills, String name) {
         if (bills.isEmpty()) {
-            desk.notify(Notice.warning("No bills", ledger.isIncomplete() ? ledger.gaps().get(0) : "Nothing has been sold or charged yet."));
+            desk.notify(Notice.warning(
+                    "No bills",
+                    ledger.isIncomplete() ? ledger.gaps().get(0) : "Nothing has been sold or charged yet."));
         } else {
             withDirectory(directory -> page(
                     "Save the bills",
@@ -97,7 +99,8 @@ public final class LedgerFiles {
         if (links.isEmpty()) {
             write.run();
         } else if (desk.readOnly()) {
-            CardPage page = CardPage.withoutCodes(words, title, cards, "the cards have no QR codes, because this app is read-only");
+            CardPage page = CardPage.withoutCodes(
+                    words, title, cards, "the cards have no QR codes, because this app is read-only");
             writeCards(file, ledger, CompletableFuture.completedFuture(page), links);
         } else {
             desk.feeds().withClerkName(write);
@@ -197,7 +200,11 @@ public final class LedgerFiles {
                         1,
                         List.of(CardPage.addressNote(links)),
                         ExportFile.Readers.ANYBODY));
-        choose("Save the poster", "poster.html", file -> writeCards(file, Ledger.EMPTY, poster, phones.links()), pageFilter());
+        choose(
+                "Save the poster",
+                "poster.html",
+                file -> writeCards(file, Ledger.EMPTY, poster, phones.links()),
+                pageFilter());
     }
 
     public void results() {
@@ -232,7 +239,10 @@ public final class LedgerFiles {
                 .thenCompose(saving -> saving)
                 .thenAcceptAsync(
                         written -> {
-                            if (written && !ledger.isIncomplete() && desk.event().isPresent() && !desk.readOnly()) {
+                            if (written
+                                    && !ledger.isIncomplete()
+                                    && desk.event().isPresent()
+                                    && !desk.readOnly()) {
                                 // It only ticks a step, so a failure is ignored.
                                 house.changeEvent(SavedResults.record(ledger));
                             }
@@ -247,14 +257,19 @@ public final class LedgerFiles {
     }
 
     private void page(String title, String name, Ledger ledger, Supplier<String> html) {
-        choose(title, name + ".html", file -> writePage(file, ledger, html, List.of(), ExportFile.Readers.OWNER), pageFilter());
+        choose(
+                title,
+                name + ".html",
+                file -> writePage(file, ledger, html, List.of(), ExportFile.Readers.OWNER),
+                pageFilter());
     }
 
     private static ExtensionFilter pageFilter() {
         return new ExtensionFilter("Web page", "*.html");
     }
 
-    private CompletableFuture<Boolean> writePage(Path file, Ledger ledger, Supplier<String> html, List<String> notes, ExportFile.Readers readers) {
+    private CompletableFuture<Boolean> writePage(
+            Path file, Ledger ledger, Supplier<String> html, List<String> notes, ExportFile.Readers readers) {
         return SaveDialog.save(desk, file, NOT_SAVED, target -> {
             Optional<String> kept = ExportFile.keepEarlier(target, ledger);
             ExportFile.writePage(target, html.get(), readers);
@@ -271,7 +286,8 @@ public final class LedgerFiles {
                 ? Notice.warning(
                         "Saved, but it may be incomplete",
                         sentence + "\n\n" + ledger.gaps().get(0)
-                                + kept.map(clause -> " " + LedgerModel.sentence(clause)).orElse(""))
+                                + kept.map(clause -> " " + LedgerModel.sentence(clause))
+                                        .orElse(""))
                 : Notice.of("Saved", sentence);
     }
 

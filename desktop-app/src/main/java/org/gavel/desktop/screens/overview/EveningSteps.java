@@ -74,7 +74,8 @@ final class EveningSteps {
         int refunds = ledger.refundsDue().size();
         String detail;
         if (ledger.isIncomplete()) {
-            detail = (unpaid > 0 ? ReadyStep.count(unpaid, "unpaid bill") + ", and the" : "The") + " bills may be incomplete";
+            detail = (unpaid > 0 ? ReadyStep.count(unpaid, "unpaid bill") + ", and the" : "The")
+                    + " bills may be incomplete";
         } else if (unpaid + refunds > 0) {
             detail = (unpaid > 0 ? ReadyStep.count(unpaid, "unpaid bill") : "")
                     + (unpaid > 0 && refunds > 0 ? ", " : "")

@@ -174,7 +174,8 @@ class CheckoutModelTest {
     @Test
     void shouldCallNoBillSettledWithoutAQuorum() {
         Ledger ledger = source.ledger();
-        ledger.guests().forEach(guest -> cluster.append(cluster.ledger().changes().pay(guest, PaymentMethod.CASH), ""));
+        ledger.guests()
+                .forEach(guest -> cluster.append(cluster.ledger().changes().pay(guest, PaymentMethod.CASH), ""));
         read();
         model.type("17");
         assertThat(model.bill().balances()).extracting(Balance::heading).containsExactly("Paid");
@@ -183,7 +184,8 @@ class CheckoutModelTest {
         read();
 
         assertThat(model.bill().balances())
-                .containsExactly(new Balance("This bill may be incomplete", "Total €110, paid €110 (cash)", "Unconfirmed", "warning"));
+                .containsExactly(new Balance(
+                        "This bill may be incomplete", "Total €110, paid €110 (cash)", "Unconfirmed", "warning"));
         assertThat(model.unpaidHeading()).isEqualTo("The bills may be incomplete");
     }
 

@@ -77,7 +77,9 @@ public final class BillsPage {
                 words,
                 words.text("print.bill.title", "title", title),
                 STYLE,
-                bills.isEmpty() ? text("p", "", words.text(ledger.isIncomplete() ? "print.bill.incomplete" : "print.bill.none")) : body);
+                bills.isEmpty()
+                        ? text("p", "", words.text(ledger.isIncomplete() ? "print.bill.incomplete" : "print.bill.none"))
+                        : body);
     }
 
     /** Returns a document that opens the browser's print dialog by itself. */
@@ -219,7 +221,8 @@ public final class BillsPage {
         }
         long balanceCents = bill.balanceCents();
         String due = balanceCents < 0 ? "bill.refundDue" : bill.payments().isEmpty() ? "bill.toPay" : "bill.leftToPay";
-        return rows.append(ledger.isUnconfirmed(bill) ? "" : total("due", words.html(due), bill, Math.abs(balanceCents)))
+        return rows.append(
+                        ledger.isUnconfirmed(bill) ? "" : total("due", words.html(due), bill, Math.abs(balanceCents)))
                 .append("</table>\n")
                 .toString();
     }

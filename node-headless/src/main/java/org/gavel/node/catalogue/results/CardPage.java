@@ -100,7 +100,8 @@ public record CardPage(String html, int cards, int codes, List<String> notes, Ex
     /** Returns paddle cards that have no sign-in codes, for the reason in this clause. */
     public static CardPage withoutCodes(
             GuestLanguage words, String eventTitle, List<PaddleCards.Card> cards, String why) {
-        return new CardPage(PaddleCards.html(words, eventTitle, cards), cards.size(), 0, List.of(why), ExportFile.Readers.OWNER);
+        return new CardPage(
+                PaddleCards.html(words, eventTitle, cards), cards.size(), 0, List.of(why), ExportFile.Readers.OWNER);
     }
 
     private static CardPage withCodes(

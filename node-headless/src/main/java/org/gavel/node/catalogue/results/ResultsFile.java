@@ -228,19 +228,26 @@ public final class ResultsFile {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try (Workbook workbook = new Workbook(out, APPLICATION, null)) {
             sheet(report, workbook.newWorksheet("Items"), ITEMS, namedItems(report));
-            sheet(report, workbook.newWorksheet("Bidders"),
+            sheet(
+                    report,
+                    workbook.newWorksheet("Bidders"),
                     BIDDERS.subList(0, bidderColumns(report)),
                     report.bills().stream()
-                            .map(bill -> bidder(report.ledger(), bill, report.contacts().of(bill.guest())))
+                            .map(bill -> bidder(
+                                    report.ledger(), bill, report.contacts().of(bill.guest())))
                             .toList());
             List<Proceeds> sellers = report.sellers();
             if (!sellers.isEmpty()) {
-                sheet(report, workbook.newWorksheet("Sellers"),
+                sheet(
+                        report,
+                        workbook.newWorksheet("Sellers"),
                         SELLERS,
                         sellers.stream().map(ResultsFile::seller).toList());
             }
             if (!report.totals().isEmpty()) {
-                sheet(report, workbook.newWorksheet("Totals"),
+                sheet(
+                        report,
+                        workbook.newWorksheet("Totals"),
                         TOTALS,
                         report.totals().stream().flatMap(ResultsFile::totals).toList());
             }

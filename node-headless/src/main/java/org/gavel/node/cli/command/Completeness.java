@@ -12,8 +12,8 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.PlainText;
 
 /**
- * Keeps one command from presenting a partial answer as the whole. Once the command has read something with a gap,
- * its standard output says so, and it exits with 5. The reasons go to standard error.
+ * Keeps one command from presenting a partial answer as the whole. Once the command has read something with a gap, its
+ * standard output says so, and it exits with 5. The reasons go to standard error.
  */
 public final class Completeness {
     private static final String FIELD = "incomplete";

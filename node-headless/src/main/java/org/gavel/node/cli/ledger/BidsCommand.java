@@ -55,8 +55,7 @@ public final class BidsCommand extends PersonalCommand {
         if (json()) {
             lines.forEach(line -> out(GSON.toJson(toJson(parts[0], line))));
         } else if (lines.isEmpty()) {
-            out(PlainText.line(
-                    auction + (completeness.isIncomplete() ? " has no bids on record" : " has no bids")));
+            out(PlainText.line(auction + (completeness.isIncomplete() ? " has no bids on record" : " has no bids")));
         } else {
             table(lines).forEach(this::out);
         }

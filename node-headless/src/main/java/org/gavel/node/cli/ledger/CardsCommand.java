@@ -83,12 +83,16 @@ public final class CardsCommand extends PersonalCommand {
         Optional<WebLinks> web = noCodes ? Optional.empty() : await(WebAddresses.links(directory));
         Set<String> notes = new LinkedHashSet<>();
         if (lots != null) {
-            notes.addAll(save(ledger, lots, "lot card", CardPage.ofLots(directory, ledger, ledger.title(), sales, web)));
+            notes.addAll(
+                    save(ledger, lots, "lot card", CardPage.ofLots(directory, ledger, ledger.title(), sales, web)));
         }
         if (paddles != null) {
             GuestLanguage words = GuestLanguage.of(directory.event().locale());
-            notes.addAll(
-                    save(ledger, paddles, "paddle card", await(CardPage.ofPaddles(house, words, ledger.title(), cards, web))));
+            notes.addAll(save(
+                    ledger,
+                    paddles,
+                    "paddle card",
+                    await(CardPage.ofPaddles(house, words, ledger.title(), cards, web))));
         }
         web.ifPresent(links -> await(PrintedAddress.record(house, links)));
         if (noCodes) {

@@ -32,8 +32,9 @@ import picocli.CommandLine.Option;
         },
         footer = {"", "Example:", "  gavel-node results --save results.csv", "  gavel-node erase-names"})
 public final class EraseNamesCommand extends ClientCommand {
-    private static final String RISK = "Erasing the guests' names signs out all phones, and cannot be undone. If you still need the names, "
-            + "save them first with 'results --save FILE'.";
+    private static final String RISK =
+            "Erasing the guests' names signs out all phones, and cannot be undone. If you still need the names, "
+                    + "save them first with 'results --save FILE'.";
     private static final List<String> REMAINS = List.of(
             "paddles, bidder IDs, amounts and times",
             "the lots with their donors' names, and the texts of extra charges",
@@ -83,16 +84,24 @@ public final class EraseNamesCommand extends ClientCommand {
             out(
                     Json.object(
                             "confirmed", Json.array(erasure.confirmed(), NodeInfo::name),
-                            "unconfirmed", Json.array(Stream.concat(erasure.unconfirmed().stream().map(NodeInfo::name), departed.stream()).toList(), name -> name),
+                            "unconfirmed",
+                                    Json.array(
+                                            Stream.concat(
+                                                            erasure.unconfirmed().stream()
+                                                                    .map(NodeInfo::name),
+                                                            departed.stream())
+                                                    .toList(),
+                                            name -> name),
                             "unreachedComputers", Json.array(computers.names(), name -> name),
                             "remains", Json.array(REMAINS, line -> line),
                             "incomplete", isComplete ? null : true),
                     "");
             return;
         }
-        out(isComplete
-                ? "The guests are now called Guest A, Guest B and so on, and their contact details are gone."
-                : "The guests are now called Guest A, Guest B and so on, but the names are not erased everywhere.");
+        out(
+                isComplete
+                        ? "The guests are now called Guest A, Guest B and so on, and their contact details are gone."
+                        : "The guests are now called Guest A, Guest B and so on, but the names are not erased everywhere.");
         out(Erasure.SIGNED_OUT);
         if (!erasure.confirmed().isEmpty()) {
             out("Erased on: " + names(erasure.confirmed()));

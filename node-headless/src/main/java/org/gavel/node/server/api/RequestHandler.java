@@ -144,7 +144,15 @@ public final class RequestHandler {
                 webPages.answer(request, answersForRing())
                         .ifPresent(page -> reply(client, request, ReplyCode.OK, page));
             case ERASED -> reply(client, request, ReplyCode.OK, eraser.completed());
-            case FORMER_MEMBERS -> reply(client, request, ReplyCode.OK, Json.object("nodes", current.ring().state().formerMembers().toJson()).toString());
+            case FORMER_MEMBERS ->
+                reply(
+                        client,
+                        request,
+                        ReplyCode.OK,
+                        Json.object(
+                                        "nodes",
+                                        current.ring().state().formerMembers().toJson())
+                                .toString());
             case REPLICA -> reply(client, request, ReplyCode.OK, replicaState(request));
             case SURVIVOR -> reply(client, request, ReplyCode.OK, GSON.toJson(survivorReport()));
             case HISTORY, REPLICA_HISTORY, LATE_BID ->

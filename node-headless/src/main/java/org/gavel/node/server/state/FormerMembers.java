@@ -22,7 +22,8 @@ public final class FormerMembers {
     /** Adds the nodes with a data folder that the next view lacks. */
     void addLeavers(RingView before, RingView next) {
         before.nodes().stream()
-                .filter(node -> node.process().isLasting() && next.member(node.uid()).isEmpty())
+                .filter(node ->
+                        node.process().isLasting() && next.member(node.uid()).isEmpty())
                 .forEach(nodes::add);
         nodes.subList(0, Math.max(0, nodes.size() - KEPT_MAX)).clear();
     }

@@ -116,7 +116,8 @@ class ResultsTest {
         ResultsFile.write(folder.resolve("new.csv"), Report.ofEvent(evening()), BidsSheet.NONE, Locale.US);
         ResultsFile.write(folder.resolve("new.XLSX"), Report.ofEvent(evening()), BidsSheet.NONE, Locale.US);
         ExportFile.writePage(
-                folder.resolve("new.html"), PaddleCards.html(GuestLanguage.of(Locale.GERMAN), "", List.of()),
+                folder.resolve("new.html"),
+                PaddleCards.html(GuestLanguage.of(Locale.GERMAN), "", List.of()),
                 ExportFile.Readers.OWNER);
         Files.writeString(folder.resolve("old.csv"), "\ufeffitem;title;bidder;price;premium;to pay;seller\r\n");
         Files.writeString(

@@ -40,7 +40,8 @@ final class Evening {
         program.out.clear();
         program.err.clear();
         return program.run(Arrays.stream(command.split(" "))
-                .map(word -> word.startsWith("@") ? folder.resolve(word.substring(1)).toString() : word)
+                .map(word ->
+                        word.startsWith("@") ? folder.resolve(word.substring(1)).toString() : word)
                 .toArray(String[]::new));
     }
 

@@ -41,7 +41,8 @@ class IncompleteReadsTest {
     @Test
     void shouldMarkNothingWhileThereIsAQuorum() {
         for (String read : READS) {
-            assertThat(evening.succeed(read) + evening.succeed(read + " --json")).doesNotContain("incomplete");
+            assertThat(evening.succeed(read) + evening.succeed(read + " --json"))
+                    .doesNotContain("incomplete");
         }
         assertThat(evening.succeed("checkout")).isEqualTo("all bills are paid");
     }
@@ -104,8 +105,14 @@ class IncompleteReadsTest {
         evening.expect(5, "cards --paddles @paddles.html");
 
         assertThat(folder.resolve("sale.csv")).content().contains("Lamp", "possibly incomplete");
-        assertThat(folder.resolve("bills.html")).content().contains("may be missing").doesNotContain("Paid in full");
-        assertThat(folder.resolve("unpaid.html")).content().contains("may be missing").doesNotContain("no bills");
+        assertThat(folder.resolve("bills.html"))
+                .content()
+                .contains("may be missing")
+                .doesNotContain("Paid in full");
+        assertThat(folder.resolve("unpaid.html"))
+                .content()
+                .contains("may be missing")
+                .doesNotContain("no bills");
         assertThat(folder.resolve("paddles.html")).content().contains("may be incomplete");
         assertThat(folder.resolve("paddles.html.1.bak")).content().doesNotContain("may be incomplete");
         try (ZipFile workbook = new ZipFile(folder.resolve("all.xlsx").toFile())) {
@@ -132,7 +139,8 @@ class IncompleteReadsTest {
         others.forEach(node -> node.host().powerOff());
         evening.world.run(Evening.SETTLE_MS);
 
-        assertThat(evening.succeed("checkout 47 --paid cash --amount 10 --json")).contains("\"incomplete\":true");
+        assertThat(evening.succeed("checkout 47 --paid cash --amount 10 --json"))
+                .contains("\"incomplete\":true");
         assertThat(evening.expect(5, "checkout 47 --json")).contains("\"dueCents\":6000");
         assertThat(evening.succeed("results evening-1") + evening.succeed("bids evening-1"))
                 .doesNotContain("incomplete");

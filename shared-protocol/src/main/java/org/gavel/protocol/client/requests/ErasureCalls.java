@@ -29,7 +29,12 @@ public final class ErasureCalls {
 
     private static final long POLL_MS = 250;
 
-    private record Poll(long id, List<NodeInfo> members, List<NodeRef> departed, Set<Uid> confirmed, CompletableFuture<Erasure> answer) {
+    private record Poll(
+            long id,
+            List<NodeInfo> members,
+            List<NodeRef> departed,
+            Set<Uid> confirmed,
+            CompletableFuture<Erasure> answer) {
         List<NodeInfo> members(boolean haveConfirmed) {
             return members.stream()
                     .filter(node -> confirmed.contains(Uid.parseHex(node.uid())) == haveConfirmed)
@@ -53,7 +58,8 @@ public final class ErasureCalls {
     /** Lists the members first, so that one that fails during the erasure is reported as unconfirmed. */
     public CompletableFuture<Erasure> erase(Supplier<CompletableFuture<ClusterStatus>> status) {
         return status.get().thenCompose(before -> calls.call(RequestKind.FORMER_MEMBERS, "{}")
-                .thenApply(body -> ReplyJson.parse(body, json -> json.list("nodes", RingView.MEMBERS_MAX, NodeJson::readNode)))
+                .thenApply(body ->
+                        ReplyJson.parse(body, json -> json.list("nodes", RingView.MEMBERS_MAX, NodeJson::readNode)))
                 .thenCompose(former -> erase(before.nodes(), former)));
     }
 
@@ -61,7 +67,8 @@ public final class ErasureCalls {
         long id = host.random();
         String argument = Json.object("erasure", Long.toHexString(id)).toString();
         List<NodeRef> departed = former.stream()
-                .filter(node -> members.stream().noneMatch(member -> member.uid().equals(node.uid().toString())))
+                .filter(node -> members.stream()
+                        .noneMatch(member -> member.uid().equals(node.uid().toString())))
                 .toList();
         return calls.call(RequestKind.ERASE_NAMES, argument).thenCompose(body -> {
             Poll poll = new Poll(id, members, departed, new HashSet<>(), new CompletableFuture<>());

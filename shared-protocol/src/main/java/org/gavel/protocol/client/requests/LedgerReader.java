@@ -258,8 +258,9 @@ public final class LedgerReader {
         }
         long forgotten = page.forgotten();
         if (forgotten > 0) {
-            gaps.add(Gap.ofAll("The cluster has forgotten its oldest " + (forgotten == 1 ? "auction" : forgotten + " auctions")
-                    + ", so those purchases are missing from the bills. Use results that were saved earlier."));
+            gaps.add(Gap.ofAll(
+                    "The cluster has forgotten its oldest " + (forgotten == 1 ? "auction" : forgotten + " auctions")
+                            + ", so those purchases are missing from the bills. Use results that were saved earlier."));
         }
         last = current.withGaps(gaps);
         return last;
@@ -273,10 +274,12 @@ public final class LedgerReader {
         if (withoutLots) {
             return done(
                     new SaleResult(auction.auctionId(), auction.title(), "", 0, false, true, List.of(), List.of()),
-                    Gap.ofSale(auction.auctionId(), "The cluster does not have the lots of " + SaleTitles.quoted(auction.title())
-                            + ", because the sale "
-                            + (auction.status().isCalledOff() ? "was cancelled" : "is too old")
-                            + ". Its purchases are missing from the bills. Leave the sale out to accept that."));
+                    Gap.ofSale(
+                            auction.auctionId(),
+                            "The cluster does not have the lots of " + SaleTitles.quoted(auction.title())
+                                    + ", because the sale "
+                                    + (auction.status().isCalledOff() ? "was cancelled" : "is too old")
+                                    + ". Its purchases are missing from the bills. Leave the sale out to accept that."));
         }
         if (auction.status().isCalledOff()) {
             return done(null, null);
@@ -285,9 +288,11 @@ public final class LedgerReader {
             return done(
                     SaleResults.of(auction),
                     auction.standsStill()
-                            ? Gap.ofSale(auction.auctionId(), SaleTitles.quoted(auction.title())
-                                    + " cannot be reached, so its result may be missing from the bills. "
-                                    + "Check that its nodes are running.")
+                            ? Gap.ofSale(
+                                    auction.auctionId(),
+                                    SaleTitles.quoted(auction.title())
+                                            + " cannot be reached, so its result may be missing from the bills. "
+                                            + "Check that its nodes are running.")
                             : null);
         }
         // A sale that is known to be waiting for its nodes would delay every reading by the whole timeout.
@@ -337,9 +342,11 @@ public final class LedgerReader {
             }
             return new Part(
                     latest == null ? null : SaleResults.interrupted(latest.sale()),
-                    Gap.ofSale(auction.auctionId(), SaleTitles.quoted(auction.title()) + " cannot be reached, so its "
-                            + (latest == null ? "purchases are" : "latest purchases may be")
-                            + " missing from the bills. Check that its nodes are running."));
+                    Gap.ofSale(
+                            auction.auctionId(),
+                            SaleTitles.quoted(auction.title()) + " cannot be reached, so its "
+                                    + (latest == null ? "purchases are" : "latest purchases may be")
+                                    + " missing from the bills. Check that its nodes are running."));
         });
     }
 
