@@ -35,6 +35,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     @ParentCommand
     protected CommandContext context;
 
+    /** Is null in a command that runs without a cluster. */
     protected Completeness completeness;
 
     @Override
@@ -100,7 +101,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     }
 
     protected void out(String line) {
-        context.lines().out(completeness.marked(line));
+        context.lines().out(completeness == null ? line : completeness.marked(line));
     }
 
     /** One line of JSON, or else a line for people. */
