@@ -135,7 +135,7 @@ public final class WebAddressCommand extends PersonalCommand {
             throw new CliException(
                     ExitCode.REFUSED,
                     "no node serves the bidding page; start one with --web, as in "
-                            + "'gavel-node node --bind lan --web 8080'");
+                            + "'gavel-node node --bind lan --passphrase-file passphrase.txt --web 8080'");
         }
         List<String> living = await(WebAddresses.living(directory));
         if (living.isEmpty()) {
