@@ -35,6 +35,11 @@ public final class PrivateFiles {
         }
     }
 
+    /** Makes the file private to which the shell has redirected standard output, if there is one. */
+    public static void restrictStandardOutput() {
+        restrict(Path.of("/dev/stdout"));
+    }
+
     private static void restrict(Path file) {
         try {
             if (hasPermissions(file) && Files.isRegularFile(file)) {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
@@ -88,6 +90,17 @@ class SafeStartIT {
                 List.of("--open", "--allow-faults", "--passphrase-file " + words, "--config " + settings)) {
             stop(start("node --no-data --bind lan " + choice));
         }
+    }
+
+    @Test
+    void shouldCloseTheFileOfANewPassphraseToOtherAccounts() throws Exception {
+        Path file = home.resolve("passphrase.txt");
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "umask 022; \"$@\" >\"$0\"", file.toString()));
+        command.addAll(ProcessCluster.program().command(List.of(), List.of("phrase")));
+
+        assertThat(lan.start(1, command).ended().exitCode()).isZero();
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                .isEqualTo("rw-------");
     }
 
     @Test

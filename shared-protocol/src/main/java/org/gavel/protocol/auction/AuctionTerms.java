@@ -20,11 +20,13 @@ import org.gavel.protocol.wire.MalformedException;
 public record AuctionTerms(String auctionId, Item item, Uid seller, String sellerName, long durationMs, long extendWindowMs) {
     /** Thirty days: sums of auction times stay far from overflow. */
     public static final long DURATION_MS_MAX = 30L * 24 * 3_600_000;
+    /** Ten years: a sale of many lots may be prepared long before its evening, and must not end by itself meanwhile. */
+    public static final long SALE_MS_MAX = 3_650L * 24 * 3_600_000;
     public static final int AUCTION_ID_CHARS_MAX = Item.ID_CHARS_MAX + 20;
 
     /** A sentence on the first thing that is wrong, empty if it can be opened. */
     public Optional<String> complaint() {
-        if (durationMs < 1 || durationMs > DURATION_MS_MAX) {
+        if (durationMs < 1 || durationMs > (item.sale() == null ? DURATION_MS_MAX : SALE_MS_MAX)) {
             return Optional.of("the duration must be 1 ms to 30 days, but it is " + durationMs + " ms");
         }
         if (extendWindowMs < 0 || extendWindowMs > DURATION_MS_MAX) {

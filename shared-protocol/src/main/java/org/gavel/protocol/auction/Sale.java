@@ -40,7 +40,7 @@ final class Sale {
         terms = auction.item().sale();
         desk = new SaleDesk(auction.seller(), bidders);
         paddles = new SalePaddles(bidders, lots, recorder);
-        clock = new SaleClock(terms, lastsUntilMs, lots, recorder);
+        clock = new SaleClock(auction, lastsUntilMs, lots, recorder);
         rostrum = new SaleRostrum(terms, lots, clock, totals, recorder);
         editor = new SaleEditor(auction, lots, clock, rostrum, totals);
         bidding = new SaleBidding(auction.auctionId(), lots, clock, rostrum, paddles, totals, recorder);

@@ -19,6 +19,7 @@ final class SaleClock {
     /** The auction time at which the sale reaches its maximum duration. */
     private final long lastsUntilMs;
 
+    private final long liveEndMs;
     private final SaleList lots;
     private final LineRecorder recorder;
     /** The keys of the lots that a clerk has closed and that have yet to be sold or passed. */
@@ -30,11 +31,17 @@ final class SaleClock {
     /** The closing time that a clerk last set, in ms since 1970; or 0. */
     private long closesAtMs;
 
-    SaleClock(SaleTerms terms, long lastsUntilMs, SaleList lots, LineRecorder recorder) {
-        this.terms = terms;
+    SaleClock(AuctionTerms auction, long lastsUntilMs, SaleList lots, LineRecorder recorder) {
+        terms = auction.item().sale();
+        liveEndMs = Math.max(AuctionTerms.DURATION_MS_MAX, auction.durationMs());
         this.lastsUntilMs = lastsUntilMs;
         this.lots = lots;
         this.recorder = recorder;
+    }
+
+    /** Returns the end of a lot that only a clerk closes, which is as late as the sale can last. */
+    long liveEndMs() {
+        return liveEndMs;
     }
 
     boolean hasBegun() {
@@ -90,7 +97,7 @@ final class SaleClock {
      */
     long endOfSingleLot(long timeMs) {
         return switch (terms.way()) {
-            case LIVE -> AuctionTerms.DURATION_MS_MAX;
+            case LIVE -> liveEndMs;
             case TIMED -> fullTimeFrom(timeMs);
             case SILENT ->
                 lots.in(LotPhase.OPEN)
@@ -154,7 +161,7 @@ final class SaleClock {
         if (leftMs <= 0) {
             return Optional.of(ReasonCode.CLOSING_TIME_PASSED.with());
         }
-        return leftMs > lastsUntilMs - timeMs ? Optional.of(ReasonCode.CLOSING_TIME_TOO_LATE.with()) : Optional.empty();
+        return leftMs > Math.min(AuctionTerms.DURATION_MS_MAX, lastsUntilMs - timeMs) ? Optional.of(ReasonCode.CLOSING_TIME_TOO_LATE.with()) : Optional.empty();
     }
 
     CommandResult moveEnd(String number, long byMs, long timeMs) {

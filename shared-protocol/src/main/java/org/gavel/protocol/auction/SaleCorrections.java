@@ -82,8 +82,8 @@ final class SaleCorrections {
                 : Undone.of(Undone.Kind.PASSED, null, 0);
         // The start price may have changed while the lot was passed.
         LotState reopened = lot.standing().bids() == 0 && sale.rules().includes(RuleSet.FORMAT_19)
-                ? lot.opened(AuctionTerms.DURATION_MS_MAX)
-                : lot.withPhase(LotPhase.OPEN).withEnd(AuctionTerms.DURATION_MS_MAX);
+                ? lot.opened(clock.liveEndMs())
+                : lot.withPhase(LotPhase.OPEN).withEnd(clock.liveEndMs());
         return undone(hammer, reopened, remark, sale.rules());
     }
 

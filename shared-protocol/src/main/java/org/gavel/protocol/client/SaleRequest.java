@@ -12,8 +12,8 @@ import org.gavel.protocol.auction.SaleTerms;
  * @param durationMs the maximum duration of the sale, including pauses
  */
 public record SaleRequest(String name, String title, SaleTerms terms, long durationMs) {
-    /** The default is the longest duration, because a prepared sale may wait for weeks while its nodes run. */
-    public static final long DURATION_MS = AuctionTerms.DURATION_MS_MAX;
+    /** The default is the longest duration, because a prepared sale may wait for months while its nodes run. */
+    public static final long DURATION_MS = AuctionTerms.SALE_MS_MAX;
 
     public static SaleRequest of(String name, String title, SaleTerms terms) {
         return new SaleRequest(name, title, terms, DURATION_MS);

@@ -34,6 +34,7 @@ public final class PhraseCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         String passphrase = Phrase.draw(new SecureRandom()::nextInt).toString();
+        context.lines().makePrivate();
         context.lines().out(json ? ClientCommand.GSON.toJson(Json.object("phrase", passphrase)) : passphrase);
         return ExitCode.DONE;
     }

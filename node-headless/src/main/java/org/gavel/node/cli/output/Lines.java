@@ -7,4 +7,7 @@ public interface Lines {
 
     /** A sentence on what went wrong, or a notice. */
     void err(String sentence);
+
+    /** Keeps other accounts from reading the file, if any, to which a secret is about to be printed. */
+    default void makePrivate() {}
 }

@@ -5,6 +5,7 @@ import java.io.OutputStream;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.gavel.node.text.PrivateFiles;
 import org.gavel.protocol.text.PlainText;
 
 /**
@@ -66,5 +67,10 @@ public final class StandardLines implements Lines {
         } catch (IOException | UnsupportedOperationException | IllegalArgumentException e) {
             return String.valueOf(failure.getMessage()).contains("pipe");
         }
+    }
+
+    @Override
+    public void makePrivate() {
+        PrivateFiles.restrictStandardOutput();
     }
 }

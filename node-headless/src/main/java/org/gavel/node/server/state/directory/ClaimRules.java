@@ -79,7 +79,8 @@ final class ClaimRules {
     }
 
     private static String termsRefusal(DirectoryCommand.Start start, Item item) {
-        if (start.durationMs() < 1 || start.durationMs() > AuctionTerms.DURATION_MS_MAX) {
+        long longestMs = start.sale() == null ? AuctionTerms.DURATION_MS_MAX : AuctionTerms.SALE_MS_MAX;
+        if (start.durationMs() < 1 || start.durationMs() > longestMs) {
             return "the duration must be between 1 ms and 30 days, but is " + start.durationMs() + " ms";
         }
         Item priced = item.withPrices(start.startPriceCents(), start.reserveCents());

@@ -46,6 +46,7 @@ final class ReferenceSale {
     private final JsonArray steps;
     private final Uid organiser;
     private final long lastsUntilMs;
+    private final long liveEndMs;
     private final Set<Uid> clerks = new HashSet<>();
     private final SaleParticipants participants = new SaleParticipants();
     private final Map<Long, String> digests = new HashMap<>();
@@ -77,6 +78,7 @@ final class ReferenceSale {
         currency = text(terms, "currency");
         organiser = Uid.parseHex(open.get("seller").getAsString());
         lastsUntilMs = timeMs + open.get("durationMs").getAsLong();
+        liveEndMs = Math.max(AuctionTerms.DURATION_MS_MAX, lastsUntilMs - timeMs);
     }
 
     boolean isOver() {
@@ -409,7 +411,7 @@ final class ReferenceSale {
     }
 
     private boolean isCountdown(long leftMs, long nowMs) {
-        return leftMs > 0 && nowMs + leftMs <= lastsUntilMs;
+        return leftMs > 0 && leftMs <= AuctionTerms.DURATION_MS_MAX && nowMs + leftMs <= lastsUntilMs;
     }
 
     private Ruling edit(JsonArray given, long nowMs) {
@@ -499,7 +501,7 @@ final class ReferenceSale {
 
     private Ruling open(LotModel lot, long nowMs) {
         front = lot;
-        lot.open(isClocked() ? saleTimeMs(nowMs) + eachMs : AuctionTerms.DURATION_MS_MAX);
+        lot.open(isClocked() ? saleTimeMs(nowMs) + eachMs : liveEndMs);
         return new Ruling(true, lot);
     }
 
@@ -530,7 +532,7 @@ final class ReferenceSale {
                 && !isClocked()
                 && (paddle == 0 || paddle == participants.paddleOf(lot.leader()))
                 && (lot.is(LotPhase.SOLD) || lot.is(LotPhase.PASSED));
-        return hammer ? act(lot, one -> one.reopen(AuctionTerms.DURATION_MS_MAX)) : REFUSED;
+        return hammer ? act(lot, one -> one.reopen(liveEndMs)) : REFUSED;
     }
 
     private Ruling reoffer(LotModel lot, long nowMs) {
@@ -552,7 +554,7 @@ final class ReferenceSale {
     /** Returns the end of a lot that comes back into the sale. */
     private long endOnReturnMs(long nowMs) {
         if (way != SaleWay.SILENT) {
-            return isClocked() ? saleTimeMs(nowMs) + eachMs : AuctionTerms.DURATION_MS_MAX;
+            return isClocked() ? saleTimeMs(nowMs) + eachMs : liveEndMs;
         }
         long untilMs = saleTimeMs(nowMs) + Math.min(LEFT_MS_MIN, eachMs);
         for (LotModel lot : lots) {
