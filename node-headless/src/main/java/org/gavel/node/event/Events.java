@@ -291,7 +291,7 @@ public final class Events {
      */
     public void resume(EventFolder folder, EventNetwork network, boolean moved) throws InterruptedException {
         if (moved && folder.isOfAnotherComputer()) {
-            takeOver(folder);
+            takeOver(folder, network);
         }
         if (moved
                 || folder.runsEarlierVersion()
@@ -315,13 +315,16 @@ public final class Events {
         }
     }
 
-    private static void takeOver(EventFolder folder) {
+    /** A refusal leaves the copy with its computer. */
+    private void takeOver(EventFolder folder, EventNetwork network) throws InterruptedException {
         if (folder.isRunning() || NodeDataDirectory.isRunningElsewhere(folder.nodeData())) {
             throw new EventException(
                     EventException.Kind.REFUSED,
                     "This copy of the event is running on " + folder.otherComputer()
                             + ", which shares your home folder. Join the event here instead.");
         }
+        List<ClusterListing> answering = search(network);
+        requireNoRival(folder.read(), answering);
         folder.takeOver();
     }
 

@@ -40,7 +40,7 @@ final class StartingItems {
     private final NodeConfig.Items source;
     private final boolean hasDatabase;
     private final List<Item> list;
-    /** Is null unless the file of an unattended node cannot be read. */
+    /** Is null unless the file cannot be read, and an unattended node may resume without it. */
     private final LotsFileException unreadable;
 
     private final Consumer<String> onNotice;
@@ -65,7 +65,7 @@ final class StartingItems {
             ItemCatalogue catalogue = source.file() == null ? ItemCatalogue.samples() : ItemsFile.read(source.file());
             return new StartingItems(config, catalogue.items(), null, onNotice);
         } catch (LotsFileException e) {
-            if (!source.unattended()) {
+            if (!source.unattended() || config.storage().disabled()) {
                 throw new NodeStartException(e);
             }
             onNotice.accept(e.getMessage());

@@ -2,6 +2,7 @@ package org.gavel.protocol.auction;
 
 import com.google.gson.JsonObject;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -26,8 +27,9 @@ public record AuctionTerms(String auctionId, Item item, Uid seller, String selle
 
     /** A sentence on the first thing that is wrong, empty if it can be opened. */
     public Optional<String> complaint() {
-        if (durationMs < 1 || durationMs > (item.sale() == null ? DURATION_MS_MAX : SALE_MS_MAX)) {
-            return Optional.of("the duration must be 1 ms to 30 days, but it is " + durationMs + " ms");
+        long longestMs = item.sale() == null ? DURATION_MS_MAX : SALE_MS_MAX;
+        if (durationMs < 1 || durationMs > longestMs) {
+            return Optional.of("the duration must be 1 ms to " + TimeUnit.MILLISECONDS.toDays(longestMs) + " days, but it is " + durationMs + " ms");
         }
         if (extendWindowMs < 0 || extendWindowMs > DURATION_MS_MAX) {
             return Optional.of("the extension window must be 0 (off) to 30 days, but it is " + extendWindowMs + " ms");

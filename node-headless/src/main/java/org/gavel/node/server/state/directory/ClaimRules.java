@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.gavel.node.server.state.items.CatalogueItem;
 import org.gavel.node.server.state.items.ItemState;
@@ -81,7 +82,8 @@ final class ClaimRules {
     private static String termsRefusal(DirectoryCommand.Start start, Item item) {
         long longestMs = start.sale() == null ? AuctionTerms.DURATION_MS_MAX : AuctionTerms.SALE_MS_MAX;
         if (start.durationMs() < 1 || start.durationMs() > longestMs) {
-            return "the duration must be between 1 ms and 30 days, but is " + start.durationMs() + " ms";
+            return "the duration must be between 1 ms and " + TimeUnit.MILLISECONDS.toDays(longestMs)
+                    + " days, but is " + start.durationMs() + " ms";
         }
         Item priced = item.withPrices(start.startPriceCents(), start.reserveCents());
         Optional<String> complaint = priced.complaint();
