@@ -27,7 +27,7 @@ function openPage() {
   globalThis.document = { createElement: create, getElementById: (id) => (elements[id] ??= create()) };
   const sales = new Sales(() => 0);
   const outbox = { bids: [], pendingOn() {} };
-  const messages = new Messages({ sales, outbox, connection: {}, router: { route: {} } });
+  const messages = new Messages({ sales, outbox, revocations: {}, connection: {}, router: { route: {} } });
   messages.announce = () => {};
   return (paddle, bids, priceCents, own = [{}]) => {
     const lot = { lot: "1", title: "Clock", state: "open", paddle, bids, priceCents };

@@ -2,6 +2,7 @@ package org.gavel.node.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
 import org.gavel.node.client.web.NewTokens;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
+import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleLot;
@@ -24,10 +26,12 @@ import org.gavel.protocol.client.RelayListener;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.WebCalls;
 import org.gavel.protocol.host.Store;
+import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.SignIn;
 import org.gavel.protocol.web.Tokens;
 import org.gavel.protocol.web.WebDirectory;
@@ -176,6 +180,37 @@ class WebGuestsTest {
         await(clerk.client.web().signOut(13));
         assertThat(directory().guestOfToken(first.get(12).token())).isEmpty();
         assertThat(directory().guestOfToken(first.get(13).token())).isPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    void shouldKeepATokenRevokedThroughLossAFailoverAndADelayedSignIn(long seed) {
+        SimulatedCluster lossy = new SimulatedCluster(TestSeed.or(seed)).lasting();
+        lossy.start(5).settle();
+        WebCalls phone = lossy.bidder("web").client.web();
+        ShortCode code = ShortCode.from(new NewTokens().get());
+        WebGuest anna = lossy.await("the check-in", phone.checkIn("Anna", token(1)), 30_000);
+        lossy.await("the short code", phone.ownShortCode(token(1), code), 30_000);
+        lossy.await("the sign-in", phone.signIn(anna.paddle(), code, token(2)), 30_000);
+        lossy.net.faults(Faults.NONE.withLoss(10).withDuplicates(5).withReordering(10));
+
+        Running manager = lossy.inm();
+        CompletableFuture<Void> known = phone.revokeToken(token(2));
+        lossy.run(seed - 1);
+        manager.host.crash();
+        lossy.await("the revocation of a known token", known, 60_000);
+        lossy.await("the revocation of a token that is still on its way", phone.revokeToken(token(3)), 60_000);
+        lossy.net.faults(Faults.NONE);
+        lossy.losePower(lossy.alive(), 10_000);
+        lossy.settle();
+
+        assertThat(lossy.refusal(phone.signIn(anna.paddle(), code, token(2)))).contains("revoked");
+        assertThat(lossy.refusal(phone.checkIn("Anna", token(3)))).contains("revoked");
+        assertThat(lossy.await("the directory", phone.currentDirectory(), 30_000).guests())
+                .containsExactly(anna);
+        RingState restored = new RingState();
+        assertThatNoException().isThrownBy(() -> restored.restore(lossy.state().snapshot()));
+        assertThat(restored.snapshot()).asString().contains(Tokens.hash(token(3)));
     }
 
     private void bidByPhone(String auctionId, WebGuest guest, long cents) {

@@ -107,6 +107,11 @@ public final class WebCalls {
                 in -> in.has("shortCode") ? Optional.of(ShortCode.within(in)) : Optional.empty());
     }
 
+    /** Revokes one token for good. The paddle's other tokens and its short code stay, and a repeat changes nothing. */
+    public CompletableFuture<Void> revokeToken(String token) {
+        return callWithToken(RequestKind.SIGN_OUT, token, new JsonObject(), in -> null);
+    }
+
     private <T> CompletableFuture<T> callWithToken(
             RequestKind kind, String token, JsonObject argument, JsonFields.Reader<T> reader) {
         if (!Tokens.isWellFormed(token)) {

@@ -10,6 +10,8 @@ public final class WebLimits {
     public static final int TOKENS_PER_GUEST_MAX = 32;
     /** The most tokens of all guests together. */
     public static final int TOKENS_MAX = 32_000;
+    /** The most revoked tokens that are remembered. They only have to outlast a delayed check-in or sign-in. */
+    public static final int REVOKED_TOKENS_MAX = 1_000;
     /** The most paddles with contact details, so that all of them fit into one message. */
     public static final int CONTACTS_MAX = 4_000;
 

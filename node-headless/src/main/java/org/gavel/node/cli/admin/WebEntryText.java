@@ -26,6 +26,7 @@ final class WebEntryText {
             case "sign-in" -> "sign-in to " + paddle + " with its short code";
             case "block" -> (text(change, "blocked").equals("false") ? "unblock " : "block ") + paddle;
             case "sign-out" -> "sign out " + paddle;
+            case "revoke-token" -> "sign-out of a phone";
             case "web-address" -> "node " + text(change, "node") + " serves phones at " + text(change, "url");
             case "no-web-address" -> "node " + text(change, "node") + " has stopped serving phones";
             case "pictures" -> "pictures of " + listed(change, "pictures", "subject");

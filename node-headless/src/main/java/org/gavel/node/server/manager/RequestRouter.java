@@ -62,8 +62,9 @@ public final class RequestRouter {
             case ERASE_NAMES -> ledger.onErase(client, request);
             case CHECK_IN -> web.onCheckIn(client, request);
             case SIGN_IN -> web.onSignIn(client, request);
+            case SIGN_OUT -> web.onSignOut(client, request);
             case OWN_CODE -> web.onOwnCode(client, request);
-            case ADD_TOKENS, ISSUE_CODES, SET_CONTACTS, BLOCK, SIGN_OUT, PICTURES, EVENT ->
+            case ADD_TOKENS, ISSUE_CODES, SET_CONTACTS, BLOCK, PICTURES, EVENT ->
                 web.onChange(client, request);
             case WEB_ADDRESS -> web.onAnnounce(client, request);
             case NO_WEB_ADDRESS -> web.onWithdraw(client, request);

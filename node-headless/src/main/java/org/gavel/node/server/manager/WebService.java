@@ -30,7 +30,7 @@ import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
 /**
- * Handles the requests that change the web directory. Any client may check a guest in or sign one in, only a node's own
+ * Handles the requests that change the web directory. Any client may check a guest in or sign one in or out, only a node's own
  * key may announce its address, a seller may set pictures, and everything else needs a clerk. A handler refuses a
  * malformed request by throwing an {@link IllegalArgumentException}.
  */
@@ -83,6 +83,18 @@ public final class WebService {
             propose(client, request, signIn);
         } else {
             answers.give(client, request.requestId(), ReplyCode.OK, guestAnswer(known));
+        }
+    }
+
+    /**
+     * Signs out a whole paddle for a clerk, or one token for anybody. An unknown token goes through the log too, because
+     * a deposed manager may lack its check-in.
+     */
+    public void onSignOut(NodeRef client, Message.Request request) {
+        if (read(request, in -> in.has("paddle"))) {
+            onChange(client, request);
+        } else if (isFounded(client, request, "phones can sign out")) {
+            propose(client, request, new WebChange.RevokeToken(read(request, WebChange::tokenHash)));
         }
     }
 

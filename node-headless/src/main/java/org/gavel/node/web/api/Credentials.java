@@ -14,6 +14,7 @@ import org.gavel.node.web.http.RateLimit;
 import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.seal.JoinCode;
+import org.gavel.protocol.web.Tokens;
 
 /** Checks tokens and join codes, and slows down clients that guess them. */
 final class Credentials {
@@ -57,6 +58,23 @@ final class Credentials {
     Problem unknownToken(Call call) {
         mistakes.take(call.address());
         return unauthorized("unknown-token", "This token is unknown or was revoked. Ask at the desk.");
+    }
+
+    /**
+     * Revokes the call's token. An unknown token is revoked too, because this node may lag behind its check-in, but it
+     * counts as a mistake.
+     */
+    CompletableFuture<Void> revoke(Call call) {
+        String token = token(call);
+        if (!Tokens.isWellFormed(token)) {
+            throw unknownToken(call);
+        }
+        return cluster.await(call, model.guest(token)).thenCompose(guest -> {
+            if (guest.isEmpty()) {
+                mistakes.take(call.address());
+            }
+            return cluster.await(call, model.revoke(token));
+        });
     }
 
     /** Returns a check that fails once the call's token has been revoked, for a stream that outlasts the token. */

@@ -15,7 +15,7 @@ import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Purchases;
 
-/** Answers what a guest does for themselves: bidding, buying and reading their account. */
+/** Answers what a guest does for themselves: bidding, buying, reading their account and signing out. */
 final class GuestRoutes {
     private static final Map<String, BidKind> OFFERS =
             Map.of("amountCents", BidKind.BID, "maximumCents", BidKind.MAXIMUM, "buyNowCents", BidKind.BUY_NOW);
@@ -76,6 +76,10 @@ final class GuestRoutes {
                             + " characters. Use a new key for each bid, and the same key when you repeat one.");
         }
         return header;
+    }
+
+    CompletableFuture<Reply> signOut(Call call) {
+        return credentials.revoke(call).thenApply(revoked -> Reply.empty(204));
     }
 
     CompletableFuture<Reply> me(Call call) {

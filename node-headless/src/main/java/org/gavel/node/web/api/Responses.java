@@ -31,6 +31,8 @@ final class Responses {
                 welcome.contact().word(),
                 "checkInClosed",
                 welcome.checkInClosed(),
+                "erasure",
+                welcome.erasure(),
                 "language",
                 welcome.locale().toLanguageTag(),
                 "numberStyle",

@@ -55,7 +55,7 @@ final class Router {
     /** Any origin may call, because no request carries a credential that the browser adds by itself. */
     private static Reply preflight() {
         return Reply.empty(204)
-                .header("Access-Control-Allow-Methods", "GET, POST, PUT")
+                .header("Access-Control-Allow-Methods", "GET, POST, PUT, DELETE")
                 .header(
                         "Access-Control-Allow-Headers",
                         "Authorization, Content-Type, Gavel-Join-Code, Idempotency-Key, Last-Event-ID")

@@ -3,6 +3,7 @@ package org.gavel.node.web.view;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -68,6 +69,7 @@ final class ClusterFollower {
     private boolean publishing;
     private boolean started;
     private boolean listed;
+    private String erasure = "";
     /** Whether the sales of the first list have their views, so that an empty list of sales means what it says. */
     private boolean loaded;
     /** The timer that ends {@link #SILENCE_MS} after the last answer, or null if the cluster is not responding. */
@@ -245,6 +247,7 @@ final class ClusterFollower {
             polls.onChange();
         }
         listed = true;
+        erasure = Objects.requireNonNullElse(recent.erasure(), "");
         publishSoon();
     }
 
@@ -310,7 +313,8 @@ final class ClusterFollower {
                 ledger == null ? "" : ledger.title(),
                 directory.event().contactRequest(),
                 directory.event().isCheckInClosed(),
-                directory.event().locale());
+                directory.event().locale(),
+                erasure);
         // Without the list of auctions, a phone would conclude that there are none.
         boolean connected = silence != null && listed;
         if (announced == directory

@@ -31,8 +31,9 @@ public record EventView(
      *
      * @param title the event's title, or an empty string
      * @param locale the event's language and region
+     * @param erasure the ID of the latest erasure of names, which has signed all phones out, or an empty string
      */
-    public record Welcome(String title, ContactRequest contact, boolean checkInClosed, Locale locale) {
-        public static final Welcome PLAIN = new Welcome("", ContactRequest.NONE, false, Locale.ENGLISH);
+    public record Welcome(String title, ContactRequest contact, boolean checkInClosed, Locale locale, String erasure) {
+        public static final Welcome PLAIN = new Welcome("", ContactRequest.NONE, false, Locale.ENGLISH, "");
     }
 }

@@ -117,8 +117,7 @@ public final class LiveModel implements WebModel {
         WebDirectory directory = follower.directory();
         return directory.guestOfToken(token).isEmpty()
                 && (follower.listedNames().mayInclude(name)
-                        || directory.guests().stream()
-                                .anyMatch(guest -> !guest.tokenHashes().isEmpty() && Names.isSame(guest.name(), name)));
+                        || directory.guests().stream().anyMatch(guest -> Names.isSame(guest.name(), name)));
     }
 
     @Override
@@ -158,6 +157,14 @@ public final class LiveModel implements WebModel {
         return cause(failure) instanceof RefusedException refusal
                 ? new GuestRefusal(kind, refusal.getMessage())
                 : new CompletionException(cause(failure));
+    }
+
+    @Override
+    public CompletableFuture<Void> revoke(String token) {
+        return call(() -> client.web()
+                .revokeToken(token)
+                .thenCompose(revoked -> follower.refreshDirectory())
+                .thenAccept(directory -> {}));
     }
 
     @Override

@@ -55,7 +55,7 @@ public interface WebModel {
     /** Returns the guest who owns this token. An unknown token makes the node read the directory again first. */
     CompletableFuture<Optional<GuestView>> guest(String token);
 
-    /** Returns true if this token is new, and a guest with a token has this name, or it may be on the guest list. */
+    /** Returns true if this token is new, and a guest has this name, or it may be on the guest list. */
     boolean isNameInUse(String name, String token);
 
     /** Checks a guest in. A repeat with the same token returns the same guest. */
@@ -63,6 +63,9 @@ public interface WebModel {
 
     /** Makes a token sign a paddle in, and returns its guest, or nothing if the short code is not that paddle's. */
     CompletableFuture<Optional<GuestView>> signIn(int paddle, ShortCode code, String token);
+
+    /** Revokes a token in the cluster. When the future completes, this node refuses it. */
+    CompletableFuture<Void> revoke(String token);
 
     /**
      * Returns the short code of a token's paddle, or nothing if the token has been revoked.

@@ -4,6 +4,7 @@ import { LotRows } from "./lot-rows.js";
 import { formatMoney } from "./money.js";
 import { Picture } from "./picture.js";
 import { isOver } from "./sales.js";
+import { signOut } from "./sign-out.js";
 import { isolate, verbatim } from "./text.js";
 import { lotName, times } from "./wording.js";
 
@@ -25,13 +26,13 @@ export class BillView {
   constructor(page) {
     this.#page = page;
     this.#rows = new LotRows(page);
-    byId("sign-out").onclick = async () => {
-      const text = t("signOut.text");
-      if (await page.dialog.ask({ title: t("signOut.title"), text, yes: t("signOut.action") })) {
-        page.session.setGuest(undefined);
-        page.router.go({}, true);
-      }
-    };
+    byId("sign-out").onclick = () => signOut(page);
+  }
+
+  clear() {
+    this.#drawn = "";
+    for (const id of ["bill-paddle", "bill-name", "short-code", "short-code-note"]) setText(byId(id), "");
+    for (const id of ["bill-due", "bills", "bill-open-lots"]) byId(id).replaceChildren();
   }
 
   /** @param {boolean} hasMoved whether the guest has just opened the bill */
@@ -72,8 +73,9 @@ export class BillView {
 
   /** @param {boolean} hasMoved */
   #renderShortCode(hasMoved) {
-    const { session } = this.#page;
-    const code = session.guest?.shortCode;
+    const { session, sales, connection } = this.#page;
+    // While a server can be asked, it has to accept the token first, which may have been revoked at another address.
+    const code = sales.me || connection.isOutOfDate ? session.guest?.shortCode : undefined;
     if (hasMoved || performance.now() - this.#codeAskedAtMs > (code ? CODE_REFRESH_MS : CODE_RETRY_MS)) {
       this.#codeAskedAtMs = performance.now();
       session.loadShortCode();

@@ -56,6 +56,14 @@ export class CheckInView {
     };
   }
 
+  /** Forgets the answers that the last person gave here. */
+  clear() {
+    this.isPostponed = this.#isOtherGuest = false;
+    this.#namesake = "";
+    this.#refuse("");
+    this.#signIn.clear();
+  }
+
   render() {
     const { sales, session, router, connection } = this.#page;
     const { title, contact, checkInClosed } = connection.welcome;
@@ -167,11 +175,11 @@ export class CheckInView {
  * Says why the guest cannot simply check in, or returns "".
  * @param {boolean} isClosed
  * @param {string} taken the name in use, or ""
- * @param {{paddle: number, isRevoked: boolean}} [refused]
+ * @param {Refused} [refused]
  */
 function advice(isClosed, taken, refused) {
   if (refused?.isRevoked && !taken) {
-    return t("checkIn.revoked", { paddle: refused.paddle });
+    return t(refused.isErased ? "checkIn.erased" : "checkIn.revoked", { paddle: refused.paddle });
   }
   if (isClosed) return t("checkIn.closed");
   if (taken) {

@@ -74,11 +74,11 @@ export class Connection {
       const server = await servers.choose();
       if (signal.aborted) return;
       this.#onChange();
-      if (server && !session.needsJoinCode) await this.#follow(server, signal);
+      const isRefused = !!server && !session.needsJoinCode && (await this.#follow(server, signal));
       if (signal.aborted) return;
       this.#heardAtMs = -Infinity;
       servers.reconsider(server);
-      this.#trustedUntilMs = Math.min(this.#trustedUntilMs, performance.now() + GRACE_MS);
+      if (!isRefused) this.#trustedUntilMs = Math.min(this.#trustedUntilMs, performance.now() + GRACE_MS);
       if (server && server !== servers.current) continue;
       // The random part spreads out the phones that have all lost the same server.
       await sleep(Math.min(2000, 200 * 2 ** this.#failures++) * (0.5 + Math.random()));
@@ -86,7 +86,8 @@ export class Connection {
   }
 
   /**
-   * Reads one stream until it fails, or until the page moves to another server.
+   * Reads one stream until it fails, or until the page moves to another server. It returns whether a server that
+   * reaches the cluster has refused the credentials.
    * @param {string} server
    * @param {AbortSignal} signal
    */
@@ -104,12 +105,16 @@ export class Connection {
     const watch = () => [setTimeout(() => servers.check(), LATE_BEAT_MS), setTimeout(abort, SILENCE_MAX_MS)];
     let watchdogs = watch();
     let isConnected = servers.event?.connected;
+    let isRefused = false;
 
     try {
       const lean = new LeanStream(server, stream.signal);
       const path = `/events?descriptions=false&lean=${lean.id}` + (after && "&after=" + encodeURIComponent(after));
       const response = await open(server, path, session.credentials, stream.signal);
       if (response.status === 401 || response.status === 403) {
+        // A refusal shows that the network works.
+        isRefused = !!isConnected;
+        if (isRefused) this.#trustedUntilMs = performance.now() + SILENCE_MAX_MS;
         sales.setMe(undefined);
         session.noteRefusal();
       }
@@ -145,6 +150,7 @@ export class Connection {
     watchdogs.forEach(clearTimeout);
     signal.removeEventListener("abort", abort);
     abort();
+    return isRefused;
   }
 
   /**
@@ -158,6 +164,7 @@ export class Connection {
     if (!beat.connected) return false;
     this.#welcome = beat;
     servers.remember(beat.servers);
+    if (servers.event) servers.event.erasure = beat.erasure;
     const ids = beat.sales.map((sale) => sale.saleId);
     sales.keepOnly(ids, beat.awaited);
     return !beat.awaited && [...sales.byId.values()].every((sale) => sale.connected || sale.state === "finished");

@@ -13,7 +13,7 @@ const PROBE_PAUSE_MS = 2000;
  * @param {string} version the version of this page
  */
 export async function startHandover(
-  { servers, connection, messages, session, outbox, router, dialog, touch, language },
+  { servers, connection, messages, session, outbox, revocations, router, dialog, touch, language },
   version,
 ) {
   const isIdle = () =>
@@ -21,12 +21,13 @@ export async function startHandover(
     !touch.isRecent &&
     !messages.isRecent &&
     !dialog.isOpen &&
-    !router.isSigningIn &&
+    !router.isBusy &&
     outbox.isEmpty &&
+    !revocations.tokens.length &&
     ![...document.querySelectorAll("input")].some((input) => input.form && input.offsetParent && input.value);
   const link = () => {
     const { token, joinCode } = session.credentials;
-    return formatLink({ ...router.route, token, join: joinCode, moved: token && "1", lang: language.choice });
+    return formatLink({ ...router.route, ...session.link, moved: token && "1", join: joinCode, lang: language.choice });
   };
 
   for (;;) {

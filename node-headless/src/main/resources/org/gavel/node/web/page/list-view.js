@@ -65,6 +65,15 @@ export class ListView {
     }
   }
 
+  /** Goes back to the list of all lots. */
+  clear() {
+    for (const id of ["scope", "category", "order"]) inputById(id).value = "";
+    this.#filter = "all";
+    this.#search = searchFor("");
+    this.#showsEnded = false;
+    this.#shown = { current: [], ended: [] };
+  }
+
   /** @param {boolean} isAsked whether the guest has asked for another list */
   render(isAsked) {
     const { sales, router, touch } = this.#page;

@@ -6,6 +6,7 @@ import { startHandover } from "./handover.js";
 import { Language } from "./language.js";
 import { Messages } from "./messages.js";
 import { Outbox } from "./outbox.js";
+import { Revocations } from "./revocations.js";
 import { Router } from "./router.js";
 import { Sales } from "./sales.js";
 import { Screen } from "./screen.js";
@@ -29,6 +30,7 @@ const store = new Store(() => localStorage);
 const page = /** @type {Page} */ ({ render });
 page.servers = new Servers(location.origin, store);
 page.session = new Session(store, page.servers, changeGuest);
+page.revocations = new Revocations(store, page.servers);
 page.sales = new Sales(() => performance.now());
 page.descriptions = new Descriptions(page);
 page.connection = new Connection(page, () => renderIn(renderedAtMs + RENDER_GAP_MS - performance.now()));
@@ -57,7 +59,9 @@ function renderIn(delayMs) {
   timer = setTimeout(render, delayMs);
 }
 
-function changeGuest() {
+/** @param {boolean} hasLeft */
+function changeGuest(hasLeft) {
+  if (hasLeft) screen.clear();
   page.sales.setMe(undefined);
   page.messages.clear();
   wake();
@@ -74,6 +78,7 @@ function wake() {
 function readStore() {
   page.session.reload();
   page.outbox.resume();
+  page.revocations.resume();
 }
 
 page.language.update().then(() => {

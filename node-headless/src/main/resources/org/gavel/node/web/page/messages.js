@@ -42,6 +42,8 @@ export class Messages {
     this.#standings.clear();
     this.#leads.clear();
     this.#staleKey = "";
+    for (const id of ["message-title", "message-text", "stale-title"]) setText(byId(id), "");
+    byId("announcements").replaceChildren();
   }
 
   /**
@@ -94,7 +96,7 @@ export class Messages {
   }
 
   render() {
-    const { sales, outbox, connection, router } = this.#page;
+    const { sales, outbox, revocations, connection, router } = this.#page;
     const lots = new Map(sales.lots.map((lot) => [lot.key, lot]));
     for (const lot of lots.values()) this.#watch(lot);
     this.#dropRefusalsOfOtherLots();
@@ -106,6 +108,7 @@ export class Messages {
     const slow = outbox.bids.find((bid) => !isStale(bid) && Date.now() - bid.wantedAtMs > SLOW_BID_MS);
     const lost = sales.byId.size ? t("page.lost") : t("page.unreachable");
     const notice = sentences(
+      revocations.isUnconfirmed && t("signOut.unconfirmed"),
       connection.isOutOfDate && sentences(lost, t("page.checkWifi")),
       slow && sentences(bidSentence(slow, "slow"), t("pending.once")),
       sales.me?.blocked && t("refusal.blocked"),

@@ -80,6 +80,12 @@ export class Outbox {
     this.#replace(bid.key, [{ ...bid, isDismissed: true }]);
   }
 
+  /** Forgets the bids of everybody who has used this phone. */
+  clear() {
+    this.#store.set("bids", []);
+    this.resume();
+  }
+
   /** Sends the stored bids. Another tab may send them too, which the key makes harmless. */
   resume() {
     const stored = this.#stored();

@@ -21,7 +21,7 @@ export const linkTo = (lot) => ({ sale: lot.sale.saleId, lot: lot.lot });
 export class Router {
   /** @type {Link} */
   route = {};
-  isSigningIn = false;
+  isBusy = false;
   #onChange;
   #onSecrets;
 
@@ -73,12 +73,21 @@ export class Router {
     this.route = { sale, lot, view };
     if (Object.keys(secrets).length) {
       history.replaceState(history.state, "", formatLink(this.route));
-      this.isSigningIn = true;
-      const signIn = this.#onSecrets(secrets);
+      await this.whileBusy(this.#onSecrets(secrets));
+    } else {
       this.#onChange();
-      await signIn;
-      this.isSigningIn = false;
     }
+  }
+
+  /**
+   * Holds the check-in back until a sign-in or a sign-out has ended.
+   * @param {Promise<void>} work
+   */
+  async whileBusy(work) {
+    this.isBusy = true;
+    this.#onChange();
+    await work;
+    this.isBusy = false;
     this.#onChange();
   }
 }

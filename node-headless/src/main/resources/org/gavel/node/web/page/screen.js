@@ -27,13 +27,21 @@ export class Screen {
     byId("back").onclick = () => page.router.back({ sale: page.router.route.sale });
   }
 
+  /** Removes all that the guest has typed, chosen or been shown about themselves. */
+  clear() {
+    const { checkIn, list, bill } = this.#views;
+    for (const input of document.querySelectorAll("input")) input.value = "";
+    for (const view of [checkIn, list, bill]) view.clear();
+    this.#left.clear();
+  }
+
   render() {
     const { router, session, touch, connection } = this.#page;
     const { checkIn, list, lot, bill } = this.#views;
     const { route } = router;
     const mustCheckIn = !session.guest && (route.view || !checkIn.isPostponed || session.needsJoinCode);
     const view = mustCheckIn ? checkIn : route.view === "bill" ? bill : route.lot ? lot : list;
-    const isWaiting = mustCheckIn && router.isSigningIn;
+    const isWaiting = mustCheckIn && router.isBusy;
     const place = isWaiting ? "" : view.element.id + (view === lot ? formatLink(route) : "");
     const hasMoved = place !== this.#place;
     if (hasMoved) {

@@ -5,10 +5,11 @@ const CHECK_IN_ATTEMPTS = 5;
 /** A server can lag behind a check-in, so a single refusal does not prove that a token is invalid. */
 const REFUSALS_MAX = 4;
 const REFUSAL_PAUSE_MS = 500;
+const NOBODY = { guest: undefined, refused: undefined, proposedToken: undefined, proposedContact: undefined };
 
 /** Knows who the guest is. All tabs share this through the store. */
 export class Session {
-  /** @type {{guest?: Guest, refused?: Omit<Guest, "token" | "name">, joinCode?: string, proposedToken?: string, proposedContact?: string}} */
+  /** @type {SavedSession} */
   #saved;
   #refusals = 0;
   #store;
@@ -20,7 +21,7 @@ export class Session {
   /**
    * @param {import("./store.js").Store} store
    * @param {import("./servers.js").Servers} servers
-   * @param {() => void} onChange called when the credentials change
+   * @param {(hasLeft: boolean) => void} onChange called when the credentials change, or a guest has left the phone
    */
   constructor(store, servers, onChange) {
     this.#saved = store.get("session") ?? {};
@@ -42,12 +43,22 @@ export class Session {
     return !!this.#servers.event?.secured && !this.guest && !this.#saved.joinCode;
   }
 
-  /** The paddle whose token has stopped working. If it is of this event, it still has its bids and its bill. */
+  /** @returns {Link} what takes the guest to another address */
+  get link() {
+    const { guest } = this;
+    return guest ? { token: guest.token, since: String(guest.sinceMs ?? 0) } : {};
+  }
+
+  /**
+   * The paddle whose token has stopped working. If it is of this event, it still has its bids and its bill.
+   * @returns {Refused | undefined}
+   */
   get refused() {
     const { refused } = this.#saved;
-    const instance = this.#servers.event?.instance;
-    const isOfOtherEvent = !!instance && !!refused?.instance && instance !== refused.instance;
-    return refused && { paddle: refused.paddle, isRevoked: !isOfOtherEvent };
+    if (!refused) return undefined;
+    const { instance, erasure } = this.#servers.event ?? {};
+    const isRevoked = !instance || !refused.instance || instance === refused.instance;
+    return { paddle: refused.paddle, isRevoked, isErased: isRevoked && !!erasure && erasure !== refused.erasure };
   }
 
   /** The contact details of a check-in that has not succeeded yet. */
@@ -62,10 +73,13 @@ export class Session {
   /** Takes over what another tab has stored. */
   reload() {
     const before = JSON.stringify(this.credentials);
+    const { guest, signedOutAtMs } = this.#saved;
     this.#saved = this.#store.get("session") ?? {};
-    if (JSON.stringify(this.credentials) === before) return;
+    const hasLeft = signedOutAtMs !== this.#saved.signedOutAtMs || (!!guest && guest.paddle !== this.guest?.paddle);
+    if (!hasLeft && JSON.stringify(this.credentials) === before) return;
+    if (hasLeft) this.failedSearch = undefined;
     this.#refusals = 0;
-    this.#onChange();
+    this.#onChange(hasLeft);
   }
 
   /** @param {string} code */
@@ -73,10 +87,25 @@ export class Session {
     this.#save({ joinCode: cleanCode(code) });
   }
 
-  /** @param {Guest} [guest] nothing to sign out */
+  /** @param {Guest} guest */
   setGuest(guest) {
     this.failedSearch = undefined;
-    this.#save({ guest, refused: undefined, proposedToken: undefined, proposedContact: undefined });
+    this.#save({ ...NOBODY, guest: { sinceMs: Date.now(), ...guest } });
+  }
+
+  /** Forgets the guest, and returns the tokens to revoke. A check-in may have succeeded without an answer. */
+  signOut() {
+    const tokens = [this.guest?.token, this.#saved.proposedToken];
+    this.#save({ ...NOBODY, signedOutAtMs: Date.now() });
+    return tokens.flatMap((token) => token ?? []);
+  }
+
+  /**
+   * Returns whether the phone has signed out since it got a token, which another address has kept.
+   * @param {number} sinceMs
+   */
+  hasSignedOutSince(sinceMs) {
+    return sinceMs < (this.#saved.signedOutAtMs ?? 0);
   }
 
   /** @param {Me} me */
@@ -84,8 +113,10 @@ export class Session {
     this.#refusals = 0;
     const { guest } = this;
     const instance = this.#servers.event?.instance || guest?.instance;
-    if (guest && (guest.name !== name || guest.instance !== instance))
-      this.setGuest({ ...guest, name, paddle, instance });
+    // An erasure renames the guest just before it ends the stream, so only the first confirmation notes it.
+    const erasure = guest?.erasure ?? this.#servers.event?.erasure;
+    if (guest && (guest.name !== name || guest.instance !== instance || guest.erasure !== erasure))
+      this.#save({ guest: { ...guest, name, paddle, instance, erasure } });
   }
 
   /** Notes that a server has refused the credentials. */
@@ -93,8 +124,11 @@ export class Session {
     if (!this.guest) {
       this.setJoinCode("");
     } else if (this.#servers.event?.connected && ++this.#refusals >= REFUSALS_MAX) {
-      const { paddle, instance } = this.guest;
-      this.#save({ guest: undefined, refused: { paddle, instance } });
+      const { paddle, instance, erasure } = this.guest;
+      this.#save({ guest: undefined, refused: { paddle, instance, erasure } });
+    } else {
+      // The short code outlasts a token that its guest has revoked at another address.
+      this.#save({ guest: { ...this.guest, shortCode: undefined } });
     }
   }
 
@@ -122,6 +156,21 @@ export class Session {
    */
   redeem(paddle, typedCode) {
     return this.#insist("/sign-ins", { body: { paddle, shortCode: cleanCode(typedCode), token: randomId() } });
+  }
+
+  /**
+   * Returns a card's guest with a token of this phone's own, so that signing out leaves the card and other phones as
+   * they are. If the cluster does not provide one, the card's token has to do.
+   * @param {Guest} card
+   * @returns {Promise<Guest>}
+   */
+  async exchange(card) {
+    const { guest } = this;
+    if (guest?.paddle === card.paddle && (await this.#servers.request("/me", { token: guest.token })).status === 200)
+      return guest;
+    const { shortCode } = (await this.#servers.request("/me/short-code", { token: card.token })).body;
+    const own = shortCode && (await this.redeem(card.paddle, shortCode)).body;
+    return own?.token ? { ...own, shortCode } : card;
   }
 
   /**

@@ -24,6 +24,10 @@ export class SignInForm {
     };
   }
 
+  clear() {
+    refuse("");
+  }
+
   /** @param {boolean} isShown */
   render(isShown) {
     show(byId("sign-in-form"), isShown);

@@ -1,6 +1,7 @@
 // Signs a guest in who already has a paddle.
 import { t } from "./locale.js";
 import { formatLink } from "./router.js";
+import { continueSignOut } from "./sign-out.js";
 
 /**
  * Signs in with the secrets of a link, such as that of a paddle card.
@@ -8,30 +9,39 @@ import { formatLink } from "./router.js";
  * @param {Link} link
  */
 export async function signIn(page, link) {
-  const { session, messages } = page;
+  const { session, messages, revocations } = page;
   const { join, token } = link;
   if (join) session.setJoinCode(join);
+  if (link.signOut) return continueSignOut(page, link);
   if (link.home) return continueSearch(page, link);
   if (link.missing) session.failedSearch = { name: link.name ?? "" };
   if (!token || token === session.guest?.token) return;
+  const isCard = !link.since && !link.moved;
+  const sinceMs = isCard ? Date.now() : Number(link.since) || 0;
+  if (!isCard && session.hasSignedOutSince(sinceMs)) {
+    if (!link.moved) session.failedSearch = { name: link.name ?? "" };
+    return revocations.add([token]);
+  }
   const guest = await session.lookUp(token);
   if (!guest) {
     messages.add({ tone: "bad", title: t("signIn.invalidCard"), text: t("page.askDesk") });
     return;
   }
-  await adopt(page, guest, !!link.moved);
+  await adopt(page, { ...guest, sinceMs }, { moved: !!link.moved, isCard });
 }
 
 /**
  * Makes the phone this guest's, and asks first if it has another paddle.
  * @param {Page} page
  * @param {Guest} guest
- * @param {boolean} moved whether the link claims that this phone has just used the token at another address
+ * @param {object} source
+ * @param {boolean} [source.moved] whether the link claims that this phone has just used the token at another address
+ * @param {boolean} [source.isCard] whether others may have the token too
  */
-export async function adopt({ session, dialog, messages }, guest, moved = false) {
+export async function adopt({ session, dialog, messages }, guest, { moved = false, isCard = false } = {}) {
   const before = session.guest;
   const declined = before && before.paddle !== guest.paddle && !(await dialog.ask(question(before, guest, moved)));
-  if (!declined) session.setGuest(guest);
+  if (!declined) session.setGuest(isCard ? await session.exchange(guest) : guest);
   messages.add({ tone: "good", title: t("signIn.done", { paddle: who(declined ? before : guest) }) });
 }
 
@@ -86,7 +96,7 @@ async function continueSearch({ servers, session, router }, { home = "", via = "
   const guest = session.guest && (await session.lookUp(session.guest.token));
   const [next, ...rest] = via.split(",").filter((server) => servers.listed.includes(server));
   const link = { ...router.route, join, lang };
-  if (guest) visit(home, { ...link, token: guest.token });
+  if (guest && session.guest) visit(home, { ...link, ...session.link, name });
   else if (next) visit(next, { ...link, home, via: rest.join(), name });
   else visit(home, { ...link, missing: "1", name });
 }

@@ -6,6 +6,7 @@
  * @property {string} [title]
  * @property {"none" | "phone" | "email" | "either"} [contact]
  * @property {boolean} [checkInClosed]
+ * @property {string} [erasure] changes whenever the names are erased
  * @property {string} [language]
  * @property {NumberStyle} [numberStyle]
  */
@@ -22,6 +23,7 @@
  * @property {boolean} secured
  * @property {boolean} connected
  * @property {string[]} servers
+ * @property {string[]} [earlierServers]
  */
 
 /**
@@ -139,9 +141,27 @@
  */
 
 /**
- * `instance` names the event that last accepted the token.
- * @typedef {{token: string, paddle: number, name: string, instance?: string, shortCode?: string}} Guest
+ * @typedef {object} Guest
+ * @property {string} token
+ * @property {number} paddle
+ * @property {string} name
+ * @property {number} [sinceMs] when this phone got the token
+ * @property {string} [instance] the event that last accepted the token
+ * @property {string} [erasure] the latest erasure of names when the token was first accepted
+ * @property {string} [shortCode]
  */
+
+/**
+ * @typedef {object} SavedSession
+ * @property {Guest} [guest]
+ * @property {Pick<Guest, "paddle" | "instance" | "erasure">} [refused]
+ * @property {string} [joinCode]
+ * @property {string} [proposedToken]
+ * @property {string} [proposedContact]
+ * @property {number} [signedOutAtMs]
+ */
+
+/** @typedef {{paddle: number, isRevoked: boolean, isErased: boolean}} Refused */
 
 /**
  * A search for the guest's paddle that has found nothing at the living servers.
@@ -191,11 +211,14 @@
  * @property {string} [join]
  * @property {string} [lang] the language that the guest has switched to
  * @property {string} [token]
+ * @property {string} [since] when this phone got the token; a card's link has none
  * @property {string} [moved] set when the token is the one that this phone has just used at another address
- * @property {string} [home] the server to which a search for the guest's paddle returns
- * @property {string} [via] the servers that the search has yet to visit, separated by commas
+ * @property {string} [home] the server to which a search for the guest's paddle or a sign-out returns
+ * @property {string} [via] the servers that either has yet to visit, separated by commas
  * @property {string} [name] the name in use that started the search
  * @property {string} [missing] set when the search has found no paddle
+ * @property {string} [signOut] set when the phone is signing out at each address
+ * @property {string} [revoke] the tokens that the sign-out has yet to revoke, separated by commas
  */
 
 /**
@@ -217,6 +240,7 @@
  * @property {import("./sales.js").Sales} sales
  * @property {import("./descriptions.js").Descriptions} descriptions
  * @property {import("./outbox.js").Outbox} outbox
+ * @property {import("./revocations.js").Revocations} revocations
  * @property {import("./connection.js").Connection} connection
  * @property {import("./router.js").Router} router
  * @property {import("./dialog.js").Dialog} dialog

@@ -48,7 +48,7 @@ final class FakeModel implements WebModel {
             List.of("http://127.0.0.1:8080"),
             List.of(),
             Set.of(),
-            new EventView.Welcome("Gala", ContactRequest.NONE, false, Locale.GERMANY));
+            new EventView.Welcome("Gala", ContactRequest.NONE, false, Locale.GERMANY, ""));
     volatile List<SaleView> sales = List.of(sale(SALE, 3));
     volatile List<String> awaitedSales = List.of();
     volatile long maximumCents = 50_00;
@@ -182,6 +182,11 @@ final class FakeModel implements WebModel {
     @Override
     public CompletableFuture<Optional<GuestView>> signIn(int paddle, ShortCode code, String token) {
         return answer(Optional.of(GUEST).filter(guest -> code.equals(CODE)));
+    }
+
+    @Override
+    public CompletableFuture<Void> revoke(String token) {
+        return answer(null);
     }
 
     @Override

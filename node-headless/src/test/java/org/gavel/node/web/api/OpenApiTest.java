@@ -150,6 +150,7 @@ class OpenApiTest {
         server.guest.get(API + "/me/short-code").ok();
         server.guest.get(API + "/sales/" + SALE + "/lots/1/history").ok();
         server.stranger.post(SIGN_INS, SIGN_IN).ok();
+        assertThat(signOut(server.guest)).isEqualTo(204);
     }
 
     private void sendMistakes() throws Exception {
@@ -231,5 +232,10 @@ class OpenApiTest {
             assertThat(phone.post(path, NAME).status()).as(path).isEqualTo(status);
         }
         assertThat(phone.bid(SALE, "1", "amountCents", 1).status()).isEqualTo(status);
+        assertThat(signOut(phone)).isEqualTo(status);
+    }
+
+    private static int signOut(Phone phone) throws Exception {
+        return phone.send("DELETE", API + "/me/token", new byte[0]).status();
     }
 }

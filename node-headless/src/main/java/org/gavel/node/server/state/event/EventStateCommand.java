@@ -172,10 +172,12 @@ public sealed interface EventStateCommand extends RingCommand {
             return change.isIdempotent();
         }
 
-        /** Web nodes announce their addresses to any ring. */
+        /** Web nodes announce their addresses to any ring, and phones bring the tokens of other events to it. */
         @Override
         public boolean isUsersData() {
-            return !(change instanceof WebChange.Announce || change instanceof WebChange.Withdraw);
+            return !(change instanceof WebChange.Announce 
+                    || change instanceof WebChange.Withdraw
+                    || change instanceof WebChange.RevokeToken);
         }
     }
 

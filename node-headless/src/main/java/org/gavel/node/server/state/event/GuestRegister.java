@@ -122,6 +122,15 @@ final class GuestRegister {
         return holder.isPresent() ? Optional.empty() : unknown(paddle);
     }
 
+    /** Takes one token from its guest, if it has one. */
+    void revokeToken(String tokenHash) {
+        Optional.ofNullable(byTokenHash.remove(tokenHash)).flatMap(this::stored).ifPresent(guest -> {
+            List<String> others = new ArrayList<>(guest.tokenHashes());
+            others.remove(tokenHash);
+            put(guest.withTokenHashes(others));
+        });
+    }
+
     static Optional<String> unknown(int paddle) {
         return Optional.of("no guest has checked in with paddle " + paddle + "; look it up in the list of guests");
     }

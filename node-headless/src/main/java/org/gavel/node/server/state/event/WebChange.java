@@ -129,6 +129,19 @@ public sealed interface WebChange {
         }
     }
 
+    /** Revokes the token of a phone that has signed out, whether or not it signs anybody in yet. */
+    record RevokeToken(String tokenHash) implements WebChange {
+        @Override
+        public JsonObject toJson() {
+            return Json.object("kind", "revoke-token", "tokenHash", tokenHash);
+        }
+
+        @Override
+        public boolean isIdempotent() {
+            return true;
+        }
+    }
+
     /** Publishes the address of a member of the view. */
     record Announce(WebAddress address, String nodeKey) implements WebChange {
         /** Announces a node of an open cluster, which has no key. */
@@ -197,6 +210,7 @@ public sealed interface WebChange {
                         one -> new PaddleToken(WebGuest.paddleIn(one), tokenHash(one))));
             case "block" -> new Block(WebGuest.paddleIn(in), in.flagOr("blocked", true));
             case "sign-out" -> new SignOut(WebGuest.paddleIn(in));
+            case "revoke-token" -> new RevokeToken(tokenHash(in));
             case "web-address" -> new Announce(WebAddress.fromJson(in), WebNodeKeys.keyIn(in));
             case "no-web-address" -> new Withdraw(in.uid("node"));
             case "pictures" ->

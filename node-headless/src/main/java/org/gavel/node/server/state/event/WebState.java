@@ -29,7 +29,10 @@ import org.gavel.protocol.wire.MalformedException;
  * profile raises its version, so that a client can ask for what has changed since it last read.
  */
 public final class WebState {
+    private static final String REVOKED = "this token has been revoked; use a new one";
+
     private final GuestRegister guests;
+    private final RevokedTokens revoked = new RevokedTokens();
     private final GuestSecrets secrets = new GuestSecrets(this::nextVersion);
     private final PictureRegister pictures = new PictureRegister(this::nextVersion);
     private final Map<PeerId, WebAddress> addresses = new LinkedHashMap<>();
@@ -106,6 +109,9 @@ public final class WebState {
         } else if (change instanceof WebChange.SignOut signOut) {
             secrets.revoke(signOut.paddle());
             return guests.signOut(signOut.paddle(), paddles);
+        } else if (change instanceof WebChange.RevokeToken revocation) {
+            revoke(revocation.tokenHash());
+            return Optional.empty();
         } else if (change instanceof WebChange.Pictures set) {
             return pictures.set(set.pictures());
         } else if (change instanceof WebChange.OfEvent ofEvent) {
@@ -121,6 +127,9 @@ public final class WebState {
     private Optional<String> checkIn(WebChange.CheckIn request, EventPaddles paddles) {
         if (guestOfToken(request.tokenHash()).isPresent()) {
             return Optional.empty();
+        }
+        if (revoked.contains(request.tokenHash())) {
+            return Optional.of(REVOKED);
         }
         if (event.isCheckInClosed()) {
             return Optional.of("check-in is closed; ask at the desk for a paddle");
@@ -144,9 +153,19 @@ public final class WebState {
     }
 
     private Optional<String> signIn(WebChange.CodeSignIn signIn, EventPaddles paddles) {
+        if (revoked.contains(signIn.tokenHash())) {
+            return Optional.of(REVOKED);
+        }
         return secrets.accepts(signIn.paddle(), signIn.code())
                 ? guests.addTokens(List.of(new WebChange.PaddleToken(signIn.paddle(), signIn.tokenHash())), paddles)
                 : Optional.of("this short code has just been revoked; ask at the desk for the new one");
+    }
+
+    private void revoke(String tokenHash) {
+        guests.revokeToken(tokenHash);
+        if (revoked.add(tokenHash)) {
+            nextVersion();
+        }
     }
 
     private Optional<String> changeEvent(EventChange change) {
@@ -269,13 +288,16 @@ public final class WebState {
                         "earlierUrls",
                         earlierUrls.isEmpty() ? null : Json.array(earlierUrls, url -> url),
                         "event",
-                        event.toJson()));
+                        event.toJson(),
+                        RevokedTokens.FIELD,
+                        revoked.toJson()));
     }
 
     static WebState fromJson(JsonFields in, Map<Uid, String> givenNames) throws MalformedException {
         WebState restored = new WebState(givenNames);
         restored.version = in.numberOr("version", 0L);
         restored.guests.restore(in.objects("guests", EventPaddles.LAST));
+        restored.revoked.restore(in);
         restored.secrets.restore(in);
         restored.pictures.restore(in.objects("pictures", WebLimits.PICTURES_MAX));
         for (WebAddress address : in.list("addresses", RingView.MEMBERS_MAX, WebAddress::fromJson)) {
