@@ -56,6 +56,11 @@ public record PriceRules(long reserveCents, long buyNowCents, long incrementCent
                 + "; raise it or leave it out");
     }
 
+    /** Removes the reserve's amount from a sentence that contains such a complaint. */
+    public static String withoutReserve(String sentence) {
+        return sentence.replaceFirst("(is below the reserve) of [^;]+;", "$1;");
+    }
+
     /**
      * Returns the buy-now price if it is still offered, and otherwise 0. The offer lasts until a bid reaches the
      * reserve, or until the first bid if there is no reserve. The caller checks that the lot or item has not ended.

@@ -68,6 +68,13 @@ public record Reason(String code, List<String> arguments, String text) {
                 .orElseGet(() -> arguments.isEmpty() ? code : code + " (" + String.join(", ", arguments) + ")");
     }
 
+    /** Returns this reason without the reserve, which stored outcomes have as an argument or in their text. */
+    public Reason withoutReserve() {
+        boolean namesReserve =
+                code.equals(ReasonCode.RESERVE_NOT_REACHED.code()) || text.matches("the reserve of \\S+ was not reached");
+        return namesReserve ? ReasonCode.RESERVE_NOT_REACHED.with() : this;
+    }
+
     /** Reads the reason from the fields of an outcome or a snapshot. Any of the fields may be missing. */
     public static Reason fromJson(JsonFields json) throws MalformedException {
         List<String> arguments = new ArrayList<>();

@@ -178,7 +178,7 @@ public enum ReasonCode {
     GOING_ONCE("going-once", "going once"),
     GOING_TWICE("going-twice", "going twice"),
     NO_BIDS("no-bids", "nobody bid"),
-    RESERVE_NOT_REACHED("reserve-not-reached", "the reserve of {0:money} was not reached"),
+    RESERVE_NOT_REACHED("reserve-not-reached", "the reserve was not reached"),
     LOTS_SOLD("lots-sold", "{0} of {1:lots} sold"),
 
     // Answers that the client library gives without asking a node

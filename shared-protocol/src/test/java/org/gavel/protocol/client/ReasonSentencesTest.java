@@ -15,6 +15,7 @@ import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.client.session.Command;
+import org.gavel.protocol.client.session.SecretAmounts;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Test;
@@ -62,8 +63,17 @@ class ReasonSentencesTest {
 
         assertThat(restored.resultJson()).isEqualTo(auction.resultJson()).doesNotContain(" ");
         Outcome closed = Outcome.closedBy(Outcome.of(snapshot));
-        assertThat(closed.reason()).isEqualTo("the reserve of 100.00 was not reached");
+        assertThat(closed.reason()).isEqualTo("the reserve was not reached");
         assertThat(closed.reasonCode()).isEqualTo("reserve-not-reached");
+    }
+
+    @Test
+    void shouldHideTheReserveInAReasonThatWasStoredAsText() {
+        Outcome stored = Outcome.of("{\"state\":\"closed\",\"reason\":\"the reserve of 100.00 was not reached\"}");
+
+        assertThat(SecretAmounts.inSnapshot(stored, ANA.client()).json())
+                .contains("the reserve was not reached")
+                .doesNotContain("100");
     }
 
     @Test
@@ -125,8 +135,7 @@ class ReasonSentencesTest {
         assertThat(Outcome.of("{\"reasonCode\":\"lot-not-open\",\"reasonArgs\":7}")
                         .reason())
                 .isEqualTo("lot ? is not open");
-        assertThat(ReasonCode.RESERVE_NOT_REACHED.with("$1 {0}").sentence())
-                .isEqualTo("the reserve of $1 {0} was not reached");
+        assertThat(ReasonCode.LOT_NOT_OPEN.with("$1 {0}").sentence()).isEqualTo("lot $1 {0} is not open");
     }
 
     @Test

@@ -202,7 +202,7 @@ final class StartController {
         // An item without a reserve comes first, because any bid can win it.
         Optional<ItemInfo> item = (list == null ? List.<ItemInfo>of() : list.items())
                 .stream()
-                        .min(Comparator.comparing((ItemInfo each) -> each.reserveCents() != null)
+                        .min(Comparator.comparing(ItemInfo::hasReserve)
                                 .thenComparingLong(ItemInfo::startPriceCents));
         if (item.isEmpty()) {
             desk.notify(Notice.warning(

@@ -111,7 +111,7 @@ final class StartModel {
 
     /** Of the catalogue's it says only whether there is one: bidders may look on. */
     String reserveUnderstood() {
-        return reserve.isEmpty() ? item == null ? "" : item.reserveCents() == null ? "None" : "From the catalogue" : "Not sold below " + money().format(money().parse(reserve));
+        return reserve.isEmpty() ? item == null ? "" : !item.hasReserve() ? "None" : "From the catalogue" : "Not sold below " + money().format(money().parse(reserve));
     }
 
     private String complaint(String amount) {

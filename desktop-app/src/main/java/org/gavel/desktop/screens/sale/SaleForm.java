@@ -20,6 +20,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.feed.Background;
+import org.gavel.desktop.model.SampleItems;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
@@ -28,6 +29,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.ItemInfo;
@@ -192,12 +194,21 @@ public final class SaleForm extends VBox {
         List<Lot> items = new ArrayList<>();
         if (desk.view().get().market().list() != null) {
             for (ItemInfo item : desk.view().get().market().list().items()) {
+                // Without its reserve, a lot could sell for too little. Those of the samples are no secret.
+                Long reserveCents = item.isReserveHidden()
+                        ? SampleItems.find(item.id(), item.title())
+                                .map(Item::reserveCents)
+                                .orElse(null)
+                        : item.reserveCents();
+                if (item.hasReserve() && reserveCents == null) {
+                    continue;
+                }
                 items.add(new Lot(
                         Integer.toString(items.size() + 1),
                         LotTexts.of(item.title(), item.description()),
                         item.startPriceCents(),
                         null,
-                        item.reserveCents(),
+                        reserveCents,
                         0,
                         item.buyNowCents()));
             }

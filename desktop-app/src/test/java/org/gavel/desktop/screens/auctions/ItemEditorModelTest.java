@@ -35,7 +35,7 @@ class ItemEditorModelTest {
 
     @Test
     void shouldLetAnEditChangeTheCurrency() {
-        ItemEditorModel edited = ItemEditorModel.of(new ItemInfo("mug", "Mug", null, 500, 100, null, null, "€"));
+        ItemEditorModel edited = ItemEditorModel.of(new ItemInfo("mug", "Mug", null, 500, 100, null, null, "€", false));
         edited.type(Field.START_PRICE, "$5");
         edited.type(Field.INCREMENT, "$1");
 

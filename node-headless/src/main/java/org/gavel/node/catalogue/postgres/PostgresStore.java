@@ -4,8 +4,10 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.store.ItemClaim;
 import org.gavel.node.catalogue.store.ItemSale;
@@ -136,6 +138,18 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
                     Claims.holder(sql, itemId).orElse(null),
                     Claims.seller(sql, itemId).map(ItemClaim::auctionId).orElse(null)));
         });
+    }
+
+    @Override
+    public Map<String, String> owners(List<String> itemIds) throws StoreException {
+        return transactions.transact(sql -> sql
+                .query(
+                        "SELECT id, owner FROM " + ItemTable.read(sql).source()
+                                + " WHERE id = ANY (?::text[]) AND owner <> ''",
+                        row -> Map.entry(row.getString(1), row.getString(2)),
+                        (Object) itemIds.toArray(String[]::new))
+                .stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (first, duplicate) -> first)));
     }
 
     /** Returns at most two rows, which is enough to notice a duplicate. */

@@ -1,6 +1,7 @@
 package org.gavel.node.catalogue.store;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.gavel.protocol.auction.Item;
@@ -65,6 +66,9 @@ public interface ItemStore {
 
     /** Returns the row with this ID, even if it is invalid, claimed or sold. */
     Optional<Row> find(String itemId) throws StoreException;
+
+    /** Returns the users who added these items, by the item's ID. Items without an owner are left out. */
+    Map<String, String> owners(List<String> itemIds) throws StoreException;
 
     /**
      * Runs the work in one transaction and stores its answer with it. If this request already has an answer, returns

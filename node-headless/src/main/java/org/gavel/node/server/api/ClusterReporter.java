@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.gavel.node.server.auction.MachineRisks;
-import org.gavel.node.server.catalogue.ItemPage;
 import org.gavel.node.server.context.MembershipPolicy;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.RingState;
@@ -65,15 +64,14 @@ final class ClusterReporter {
         this.lostMachines = lostMachines;
     }
 
-    String list(ItemPage page, CatalogueStatus catalogue) {
-        List<ItemInfo> items = page.items().stream().map(ItemInfo::of).toList();
+    String list(List<ItemInfo> items, String next, CatalogueStatus catalogue) {
         return GSON.toJson(new AuctionList(
                 items,
                 auctions(false),
                 health.notice(),
                 health.nodesToSwitchOn(),
                 null,
-                page.next(),
+                next,
                 catalogue,
                 doubt()));
     }
@@ -345,7 +343,7 @@ final class ClusterReporter {
                     result == null || result.winnerName().isEmpty() ? null : result.winnerName(),
                     result == null ? 0 : result.standing().bids(),
                     0,
-                    result == null || result.sold() || result.reason().isEmpty() ? null : result.reason(),
+                    result == null || result.sold() || result.reason().isEmpty() ? null : result.why().withoutReserve().sentence(),
                     null,
                     result == null || !result.sold() ? null : result.winner().toString());
         }

@@ -13,6 +13,7 @@ import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.manager.Founding;
 import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.client.ItemCalls;
 import org.gavel.protocol.client.ItemEdit;
 import org.gavel.protocol.client.NewItem;
@@ -55,7 +56,8 @@ final class ItemRequests {
                     ReplyCode code = cause.isRefusal()
                             ? ReplyCode.of(UnknownId.codeOfStored(cause.getMessage()))
                             : ReplyCode.UNDECIDED;
-                    reply(client, request, code, cause.getMessage());
+                    // The refusal of an edit may be about the stored reserve, which is not for every client.
+                    reply(client, request, code, PriceRules.withoutReserve(cause.getMessage()));
                 }
             });
         } catch (MalformedException e) {
@@ -78,13 +80,13 @@ final class ItemRequests {
         String requestId = Long.toHexString(request.requestId());
         String key = context.links().keyOf(client.peer());
         if (context.host().operators().mayOperate(key)) {
-            return new Author(requestId, "");
+            return new Author(requestId, "", request.client());
         }
         if (key.isEmpty()) {
             throw new IllegalArgumentException(
                     "items have owners in this cluster, but your client has no personal key; ask an operator");
         }
-        return new Author(requestId, key);
+        return new Author(requestId, key, request.client());
     }
 
     private static String itemId(JsonFields in) throws MalformedException {

@@ -2,17 +2,18 @@ package org.gavel.node.server.api;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import org.gavel.node.server.catalogue.Catalogue;
 import org.gavel.node.server.catalogue.CatalogueException;
-import org.gavel.node.server.catalogue.ItemPage;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.manager.AuctionManager;
 import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.ItemCalls;
+import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
@@ -24,6 +25,9 @@ import org.gavel.protocol.wire.Message;
 /** Answers {@code list}. If the catalogue fails or is slow, the answer says so and still shows the auctions. */
 final class ListRequests {
     static final long SEARCH_TIMEOUT_MS = 1_500;
+
+    /** A page of items as one client may see it. */
+    private record Shown(List<ItemInfo> items, String next) {}
 
     private final NodeContext context;
     private final CurrentRing current;
@@ -55,7 +59,11 @@ final class ListRequests {
     private void search(NodeRef client, Message.Request request, ItemQuery query) {
         AuctionManager auctionManager = current.auctionManager();
         Catalogue catalogue = auctionManager.catalogue();
-        CompletableFuture<ItemPage> search = withTimeout(catalogue.search(query));
+        ReserveReader reader = ReserveReader.of(context, current.ring().state(), client, request.client());
+        CompletableFuture<Shown> search = withTimeout(catalogue
+                .search(query)
+                .thenCompose(page ->
+                        reader.describe(page.items(), catalogue).thenApply(items -> new Shown(items, page.next()))));
         searching.add(request.requestId());
         search.whenComplete((page, failure) -> {
             searching.remove(request.requestId());
@@ -66,7 +74,7 @@ final class ListRequests {
                 onFailure(client, request, catalogue, CatalogueException.of(failure));
                 return;
             }
-            String body = reporter.list(page, catalogue.status().orElse(null));
+            String body = reporter.list(page.items(), page.next(), catalogue.status().orElse(null));
             if (page.items().size() <= 1 || ItemCalls.fitsInMessage(body)) {
                 context.links().send(client, Links.NODE_GROUP, success.apply(request, body));
             } else {
@@ -78,11 +86,11 @@ final class ListRequests {
         });
     }
 
-    private CompletableFuture<ItemPage> withTimeout(CompletableFuture<ItemPage> search) {
+    private CompletableFuture<Shown> withTimeout(CompletableFuture<Shown> search) {
         if (search.isDone()) {
             return search;
         }
-        CompletableFuture<ItemPage> limited = search.copy();
+        CompletableFuture<Shown> limited = search.copy();
         Host.Cancellable timer = context.host()
                 .schedule(
                         SEARCH_TIMEOUT_MS,
@@ -99,7 +107,7 @@ final class ListRequests {
         }
         CatalogueStatus known = catalogue.status().orElse(new CatalogueStatus(null, null, 0, null));
         CatalogueStatus status = known.isAvailable() ? known.withProblem(failure.getMessage()) : known;
-        reply(client, request, ReplyCode.OK, reporter.list(ItemPage.EMPTY, status));
+        reply(client, request, ReplyCode.OK, reporter.list(List.of(), null, status));
     }
 
     private static ItemQuery query(Message.Request request) {

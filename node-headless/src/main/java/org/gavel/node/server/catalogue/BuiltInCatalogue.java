@@ -1,6 +1,7 @@
 package org.gavel.node.server.catalogue;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +70,13 @@ public final class BuiltInCatalogue implements Catalogue {
     }
 
     @Override
+    public CompletableFuture<Map<String, String>> sellers(List<String> itemIds) {
+        Map<String, String> sellers = new HashMap<>();
+        itemIds.forEach(id -> state.get().items().sellerOf(id).ifPresent(seller -> sellers.put(id, seller)));
+        return CompletableFuture.completedFuture(sellers);
+    }
+
+    @Override
     public CompletableFuture<String> add(Author author, NewItem item) {
         return change(author, new ItemChange.Add(item.candidate(1), item.id() == null));
     }
@@ -128,7 +136,7 @@ public final class BuiltInCatalogue implements Catalogue {
         }
         if (waiting.size() < WAITING_MAX) {
             waiting.put(requestId, answer);
-            if (log.test(new ItemCommand.Stock(requestId, author.owner(), change))) {
+            if (log.test(new ItemCommand.Stock(requestId, author.owner(), author.seller(), change))) {
                 return answer;
             }
             waiting.remove(requestId);

@@ -1,6 +1,7 @@
 package org.gavel.node.server.catalogue;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.auction.Item;
@@ -23,6 +24,9 @@ public interface Catalogue {
 
     /** Returns the item with this ID, whether or not it is available. */
     CompletableFuture<Optional<Item>> find(String itemId);
+
+    /** Returns the {@link Author#seller} of each of these items that a user has added, by the item's ID. */
+    CompletableFuture<Map<String, String>> sellers(List<String> itemIds);
 
     /** Adds an item and returns its ID. */
     CompletableFuture<String> add(Author author, NewItem item);

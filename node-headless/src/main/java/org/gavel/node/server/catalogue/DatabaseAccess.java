@@ -4,6 +4,7 @@ import java.util.function.Consumer;
 import org.gavel.node.catalogue.store.ItemStore;
 import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.node.server.context.NodeContext;
+import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceKind;
@@ -66,7 +67,10 @@ final class DatabaseAccess {
         }
     }
 
-    private void onHealth(ItemStore.Health current) {
+    private void onHealth(ItemStore.Health found) {
+        // Every client can read the status and the trace.
+        ItemStore.Health current =
+                new ItemStore.Health(found.invalidRows(), PriceRules.withoutReserve(found.firstInvalid()));
         if (current.invalidRows() > 0 && !current.equals(health)) {
             trace(
                     TraceKind.CATALOGUE_INVALID,

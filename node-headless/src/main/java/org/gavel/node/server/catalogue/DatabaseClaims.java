@@ -15,6 +15,7 @@ import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.server.state.items.Obligation;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.client.requests.UnknownId;
 
 /**
@@ -89,6 +90,7 @@ public final class DatabaseClaims {
         }
         return row.item()
                 .complaint()
+                .map(PriceRules::withoutReserve)
                 .map(complaint -> "the database's row for " + item + " is not valid: " + ColumnNames.in(complaint))
                 .orElse(null);
     }

@@ -2,6 +2,7 @@ package org.gavel.node.server.catalogue;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -133,6 +134,11 @@ public final class ExternalCatalogue implements Catalogue {
     @Override
     public CompletableFuture<Optional<Item>> find(String itemId) {
         return call(store -> store.find(itemId).map(ItemStore.Row::item));
+    }
+
+    @Override
+    public CompletableFuture<Map<String, String>> sellers(List<String> itemIds) {
+        return call(store -> store.owners(itemIds));
     }
 
     @Override

@@ -9,8 +9,6 @@ import org.gavel.protocol.auction.Item;
  * @param next the cursor of the following page, or null if this is the last one
  */
 public record ItemPage(List<Item> items, String next) {
-    public static final ItemPage EMPTY = new ItemPage(List.of(), null);
-
     /** Copies the list. */
     public ItemPage {
         items = List.copyOf(items);

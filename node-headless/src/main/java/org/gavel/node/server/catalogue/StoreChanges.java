@@ -85,17 +85,22 @@ final class StoreChanges {
     }
 
     private ItemStore.Status insert(Item item) throws StoreException {
-        return use(item.id()).isPresent() ? ItemStore.Status.EXISTS : store.add(item, author.owner());
+        return use(item.id()).isPresent() ? ItemStore.Status.EXISTS : store.add(item, author.seller());
     }
 
     String edit(String itemId, ItemEdit edit) throws StoreException {
         if (use(itemId).isPresent()) {
             return answer(use(itemId).get(), itemId);
         }
-        Item edited = store.find(itemId).map(row -> edit.applyTo(row.item())).orElse(null);
-        if (edited == null) {
+        ItemStore.Row row = store.find(itemId).orElse(null);
+        if (row == null) {
             return answer(ItemStore.Status.MISSING, itemId);
         }
+        // The complaints about other people's items would let a rival narrow their reserves down.
+        if (requiredOwner() != null && !requiredOwner().equals(row.owner())) {
+            return answer(ItemStore.Status.NOT_OWNER, itemId);
+        }
+        Item edited = edit.applyTo(row.item());
         Optional<String> complaint = edited.complaint();
         return complaint.isPresent() ? REFUSED + complaint.get() : answer(store.edit(edited, requiredOwner()), itemId);
     }

@@ -27,6 +27,7 @@ import org.gavel.protocol.client.LeaveResult;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.client.session.SecretAmounts;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -47,6 +48,7 @@ public final class HistoryRecorder implements Closeable {
     private final String name;
     private final boolean flushesLines;
     private final PriorityQueue<Integer> freeProcesses = new PriorityQueue<>();
+    private static final JsonObject SECRET_TERMS = new JsonObject();
     private final Map<String, JsonObject> auctionsWithTerms = new HashMap<>();
     private final Set<String> amendedLots = new HashSet<>();
     private int processes;
@@ -84,13 +86,21 @@ public final class HistoryRecorder implements Closeable {
         terms(saleId, rules.toJson());
     }
 
+    /** Only the seller knows a reserve, and terms without it would make right answers look wrong, so none are written. */
+    private synchronized void noteSecretTerms(String auction) {
+        if (auctionsWithTerms.size() < AUCTIONS_MAX) {
+            auctionsWithTerms.putIfAbsent(auction, SECRET_TERMS);
+        }
+    }
+
     private synchronized void terms(String auction, JsonObject terms) {
+        auctionsWithTerms.remove(auction, SECRET_TERMS);
         if (auctionsWithTerms.size() < AUCTIONS_MAX && auctionsWithTerms.putIfAbsent(auction, terms) == null) {
             write("", Type.TERMS, null, auction, Uid.NOBODY, terms);
         }
     }
 
-    /** True if this recorder has written the auction's terms. */
+    /** True if this recorder has written the auction's terms, or knows that they are secret. */
     synchronized boolean knows(String auction) {
         return auctionsWithTerms.containsKey(auction);
     }
@@ -260,6 +270,10 @@ public final class HistoryRecorder implements Closeable {
             JsonFields prices = JsonFields.of(JsonFields.element(item, "the item"), "the item");
             if (prices.has("sale")) {
                 terms(auction, SaleRules.of(Item.fromJson(prices).sale()));
+                return;
+            }
+            if (snapshot.text(SecretAmounts.RESERVE_MET, null) != null && !prices.has("reserveCents")) {
+                noteSecretTerms(auction);
                 return;
             }
             terms(auction, new Terms(prices.number("startPriceCents"), prices.number("incrementCents"), prices.numberOr("reserveCents", null),

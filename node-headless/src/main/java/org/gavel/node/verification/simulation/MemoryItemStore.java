@@ -8,6 +8,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.gavel.node.catalogue.store.ItemClaim;
 import org.gavel.node.catalogue.store.ItemSale;
 import org.gavel.node.catalogue.store.ItemStore;
@@ -58,6 +59,13 @@ public final class MemoryItemStore implements ItemStore {
                 results.containsKey(itemId) ? results.get(itemId).claim().auctionId() : null;
         return Optional.ofNullable(items.get(itemId))
                 .map(item -> new Row(item, owners.get(itemId), claims.get(itemId), soldIn));
+    }
+
+    @Override
+    public Map<String, String> owners(List<String> itemIds) {
+        return itemIds.stream()
+                .filter(id -> !owners.getOrDefault(id, "").isEmpty())
+                .collect(Collectors.toMap(id -> id, owners::get));
     }
 
     @Override

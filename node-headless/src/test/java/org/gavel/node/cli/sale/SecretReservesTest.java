@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.gavel.node.cli.Program;
 import org.gavel.node.cli.SimulatedHouse;
@@ -75,11 +76,52 @@ class SecretReservesTest {
     }
 
     @Test
-    void shouldKeepTheReserveOfASingleItem() {
+    void shouldTellARivalOnlyWhetherTheReserveOfASingleItemIsMet() {
         world.startNodes(3).runUntil(world::isSettled, 60_000);
-        run("start lamp --reserve 735.19 --as clara");
+        run("start lamp --reserve 735.19 --duration 30s --as clara");
+        run("bid lamp-2 50 --as mika");
 
-        assertThat(run("join lamp-2 --json --as mika")).contains(RESERVE_FIELD);
+        assertThat(run("join lamp-2 --json --as mika"))
+                .contains("\"reserveMet\":false", "the reserve was not reached")
+                .doesNotContainPattern(RESERVE);
+        for (long waitMs : new long[] {0, 180_000}) {
+            world.run(waitMs);
+            for (String read : List.of("list", "status", "results", "join lamp-2", "bids lamp-2")) {
+                assertThat(run(read + " --as mika") + run(read + " --json --as mika"))
+                        .as(read)
+                        .doesNotContainPattern(RESERVE);
+            }
+        }
+        assertThat(run("results --as mika")).contains("the reserve was not reached");
+    }
+
+    @Test
+    void shouldShowTheReserveOfASingleItemToItsSeller() {
+        world.startNodes(3).runUntil(world::isSettled, 60_000);
+        run("start lamp --reserve 735.19 --duration 30s --as sela");
+
+        assertThat(run("join lamp-2 --json --as sela")).contains(RESERVE_FIELD);
+    }
+
+    @Test
+    void shouldListAReserveOnlyForWhoeverAddedTheItemAndForTheClerks() {
+        run("item add Harp --start-price 100 --reserve 735.19 --as sela");
+        run("clerk evening-1 --as clara", "desk close");
+
+        assertThat(run("list --json --as sela")).contains(RESERVE_FIELD);
+        assertThat(run("list --json --as clara")).contains(RESERVE_FIELD);
+        assertThat(run("list --json --as mika") + run("list --as mika"))
+                .contains("\"hasReserve\":true")
+                .doesNotContain("reserveCents")
+                .doesNotContainPattern(RESERVE);
+    }
+
+    @Test
+    void shouldNotNameTheReserveInARefusal() {
+        run("item add Harp --start-price 100 --reserve 735.19 --as sela");
+
+        assertThat(program.run("item edit harp --buy-now 200 --as mika".split(" "))).isNotZero();
+        assertThat(program.err.toString()).contains("below the reserve").doesNotContainPattern(RESERVE);
     }
 
     /** Returns all that the command printed. */

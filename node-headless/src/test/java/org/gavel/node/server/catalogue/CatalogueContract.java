@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.ImportResult;
 import org.gavel.protocol.client.ItemEdit;
 import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.NewItem;
+import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
 
 /** The behaviour that every {@link Catalogue} has. A subclass supplies one that is empty at the start of each test. */
@@ -32,7 +34,7 @@ public abstract class CatalogueContract {
     protected abstract void endAuction(String itemId, boolean sold);
 
     private Author user(String key) {
-        return new Author(Long.toHexString(++requests), key);
+        return new Author(Long.toHexString(++requests), key, new Uid(7));
     }
 
     private Author operator() {
@@ -45,6 +47,16 @@ public abstract class CatalogueContract {
 
     private static List<Item> items(String... ids) {
         return Arrays.stream(ids).map(id -> titled("Lot").withId(id)).toList();
+    }
+
+    @Test
+    void shouldRememberWhoHasAddedAnItem() {
+        await(catalogue().add(user("key"), titled("Vase")));
+        await(catalogue().importAll(operator(), items("urn")));
+        await(catalogue().edit(operator(), "vase", new ItemEdit("Jug", null, null, null, null, false)));
+
+        assertThat(await(catalogue().sellers(List.of("urn", "vase", "unknown"))))
+                .isEqualTo(Map.of("vase", "key", "urn", new Uid(7).toString()));
     }
 
     private void stock(String... ids) {

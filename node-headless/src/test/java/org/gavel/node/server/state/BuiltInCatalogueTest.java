@@ -84,7 +84,7 @@ class BuiltInCatalogueTest extends CatalogueContract {
         List<Item> lots = IntStream.range(from, from + count)
                 .mapToObj(i -> new Item("lot" + i, "Lot", null, 1, 1, null))
                 .toList();
-        return await(catalogue.importAll(new Author("import" + ++requests, ""), lots));
+        return await(catalogue.importAll(new Author("import" + ++requests, "", new Uid(7)), lots));
     }
 
     private void sell(int lot) {

@@ -41,7 +41,8 @@ record AuctionEventRouter(
      */
     org.gavel.protocol.auction.Outcome onEntry(LogEntry entry, byte[] answer, Outcome outcome, boolean own) {
         if (!audience.isEmpty() || !outcome.isBid()) {
-            AuctionEvent event = AuctionEvent.of(auctionId, entry.index(), entry.timeMs(), outcome, own);
+            Outcome shown = outcome.isBid() ? outcome : SecretAmounts.inEnd(outcome);
+            AuctionEvent event = AuctionEvent.of(auctionId, entry.index(), entry.timeMs(), shown, own);
             if (!event.hidden()) {
                 part.note(event, own, entry.client().equals(bidder));
                 audience.tell(event);

@@ -44,11 +44,15 @@ public sealed interface ItemCommand extends RingCommand {
      * Changes the built-in catalogue, once for each request.
      *
      * @param owner the key of a user who may change only their own items, or an empty string
+     * @param seller the key or ID of the user, who may see the reserves of the items that this adds; empty before log
+     *     format 21
      */
-    record Stock(String requestId, String owner, ItemChange change) implements ItemCommand, RequestedCommand {
+    record Stock(String requestId, String owner, String seller, ItemChange change)
+            implements ItemCommand, RequestedCommand {
         @Override
         public void addTo(JsonObject json) {
             Json.add(json, "requestId", requestId, "owner", owner, "change", change.toJson());
+            Json.add(json, "seller", seller.isEmpty() ? null : seller);
         }
 
         @Override
@@ -96,6 +100,7 @@ public sealed interface ItemCommand extends RingCommand {
                 new Stock(
                         in.text("requestId", REQUEST_ID_CHARS_MAX),
                         in.text("owner", TEXT_CHARS_MAX),
+                        in.textOr("seller", TEXT_CHARS_MAX, ""),
                         ItemChange.fromJson(in.object("change", "the change")));
             case "connect" -> new Connect();
             case "discharge" -> new Discharge(auctionId(in), in.flagOr("conflict", false));

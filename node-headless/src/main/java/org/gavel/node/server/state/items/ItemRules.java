@@ -8,9 +8,12 @@ import org.gavel.protocol.client.NewItem;
 /** Checks a change of the built-in catalogue as a whole, and then applies it. */
 final class ItemRules {
     private final ItemStock stock;
+    private final String seller;
 
-    ItemRules(ItemStock stock) {
+    /** The seller is recorded with the items that the change adds. */
+    ItemRules(ItemStock stock, String seller) {
         this.stock = stock;
+        this.seller = seller;
     }
 
     /**
@@ -66,7 +69,7 @@ final class ItemRules {
                     + (room == 0 ? "is full" : "has room for " + room + " more, not " + items.size())
                     + "; sell or remove some, or keep the items in a database");
         }
-        stock.addAll(items, owner);
+        stock.addAll(items, owner, seller);
     }
 
     private static Item valid(Item item) {

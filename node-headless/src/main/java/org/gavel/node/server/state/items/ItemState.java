@@ -3,6 +3,7 @@ package org.gavel.node.server.state.items;
 import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.gavel.node.server.state.command.RequestAnswers;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.protocol.auction.Item;
@@ -54,6 +55,13 @@ public final class ItemState {
         return stock.ownerOf(itemId);
     }
 
+    /** Returns the key or ID of the user who added an item. */
+    public Optional<String> sellerOf(String itemId) {
+        return Stream.of(stock.ownerOf(itemId), stock.sellerOf(itemId))
+                .filter(user -> !user.isEmpty())
+                .findFirst();
+    }
+
     public ExternalItems external() {
         return external;
     }
@@ -89,7 +97,7 @@ public final class ItemState {
             return RingOutcome.rejected(command.type(), "this cluster keeps its items in a database");
         }
         try {
-            answers.putResult(command.requestId(), new ItemRules(stock).apply(command.change(), command.owner()));
+            answers.putResult(command.requestId(), new ItemRules(stock, command.seller()).apply(command.change(), command.owner()));
             return RingOutcome.accepted(command.type());
         } catch (IllegalArgumentException e) {
             return RingOutcome.rejected(command.type(), e.getMessage());

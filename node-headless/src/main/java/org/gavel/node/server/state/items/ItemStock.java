@@ -29,10 +29,10 @@ public final class ItemStock {
 
     private static final int READ_MAX = ItemCatalogue.ITEMS_MAX + SOLD_MAX + RingView.MEMBERS_MAX;
 
-    /** The place of an item in the catalogue's order, which is never reused, and the key of the user who owns it. */
-    private record Listing(long position, String owner) {}
+    /** The place of an item in the catalogue's order, which is never reused, who owns it and who has added it. */
+    private record Listing(long position, String owner, String seller) {}
 
-    private static final Listing UNLISTED = new Listing(0, "");
+    private static final Listing UNLISTED = new Listing(0, "", "");
 
     private final Map<String, CatalogueItem> items = new LinkedHashMap<>();
     private final Map<String, Listing> listings = new HashMap<>();
@@ -59,13 +59,13 @@ public final class ItemStock {
      *     nothing has changed
      */
     void fill(ItemCommand.Catalogue catalogue) {
-        new ItemCatalogue(catalogue.items()).items().forEach(item -> list(item, ""));
+        new ItemCatalogue(catalogue.items()).items().forEach(item -> list(item, "", ""));
         startedEmpty = catalogue.isEmpty();
     }
 
-    void addAll(List<Item> added, String owner) {
+    void addAll(List<Item> added, String owner, String seller) {
         if (!added.isEmpty()) {
-            added.forEach(item -> list(item, owner));
+            added.forEach(item -> list(item, owner, seller));
             forgetOldestSold();
             changed = true;
         }
@@ -86,9 +86,9 @@ public final class ItemStock {
         listings.remove(itemId);
     }
 
-    private void list(Item item, String owner) {
+    private void list(Item item, String owner, String seller) {
         items.put(item.id(), CatalogueItem.available(item));
-        listings.put(item.id(), new Listing(++lastPosition, owner));
+        listings.put(item.id(), new Listing(++lastPosition, owner, seller));
     }
 
     private void forgetOldestSold() {
@@ -112,6 +112,10 @@ public final class ItemStock {
 
     String ownerOf(String itemId) {
         return listings.getOrDefault(itemId, UNLISTED).owner();
+    }
+
+    String sellerOf(String itemId) {
+        return listings.getOrDefault(itemId, UNLISTED).seller();
     }
 
     List<CatalogueItem> all() {
@@ -166,16 +170,13 @@ public final class ItemStock {
      * Until the catalogue is changed, positions follow from the order and nobody owns an item, so neither is stored.
      */
     JsonArray toJson() {
-        return Json.array(
-                items.values(),
-                item -> changed
-                        ? Json.add(
-                                item.toJson(),
-                                "position",
-                                positionOf(item.item().id()),
-                                "owner",
-                                ownerOf(item.item().id()))
-                        : item.toJson());
+        return Json.array(items.values(), item -> changed ? withListing(item) : item.toJson());
+    }
+
+    private JsonObject withListing(CatalogueItem item) {
+        Listing listing = listings.getOrDefault(item.item().id(), UNLISTED);
+        JsonObject json = Json.add(item.toJson(), "position", listing.position(), "owner", listing.owner());
+        return Json.add(json, "seller", listing.seller().isEmpty() ? null : listing.seller());
     }
 
     /** Returns what the snapshot needs beside the items, or null if they say it all. */
@@ -194,7 +195,8 @@ public final class ItemStock {
             if (item.item().sale() == null) {
                 read.lastPosition = json.numberOr("position", read.lastPosition + 1);
                 String owner = json.textOr("owner", RingCommand.TEXT_CHARS_MAX, "");
-                read.listings.put(item.item().id(), new Listing(read.lastPosition, owner));
+                String seller = json.textOr("seller", RingCommand.TEXT_CHARS_MAX, "");
+                read.listings.put(item.item().id(), new Listing(read.lastPosition, owner, seller));
             }
         }
         if (snapshot.has("stock")) {
