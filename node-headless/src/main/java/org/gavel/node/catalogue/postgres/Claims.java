@@ -47,6 +47,11 @@ public final class Claims {
         sql.update("INSERT INTO gavel_claims (" + KEY + ", held) VALUES (?, ?, ?, ?, true)", key(claim));
     }
 
+    /** Writes a held claim again. The server waits for its standbys only if a transaction has written something. */
+    static void holdAgain(Transaction sql, ItemClaim claim) throws SQLException {
+        sql.update("UPDATE gavel_claims SET held = true WHERE (" + KEY + ") = (?, ?, ?, ?)", key(claim));
+    }
+
     static void release(Transaction sql, ItemClaim claim) throws SQLException {
         sql.update(
                 "INSERT INTO gavel_claims (" + KEY + ", held) VALUES (?, ?, ?, ?, false) ON CONFLICT (" + KEY
@@ -66,6 +71,39 @@ public final class Claims {
                 sale.winnerId(),
                 sale.winnerName(),
                 sale.priceCents());
+    }
+
+    static void updateResult(Transaction sql, ItemSale sale) throws SQLException {
+        sql.update(
+                "UPDATE gavel_results SET (winner_id, winner_name, price_cents) = (?, ?, ?) WHERE item_id = ?",
+                sale.winnerId(),
+                sale.winnerName(),
+                sale.priceCents(),
+                sale.claim().itemId());
+    }
+
+    static void deleteResult(Transaction sql, String itemId) throws SQLException {
+        sql.update("DELETE FROM gavel_results WHERE item_id = ?", itemId);
+    }
+
+    /**
+     * Remembers that a claim's result has had this revision. The mark is a released claim whose request ID ends with a
+     * slash and the number, so it outlasts a deleted result and needs no column that older tables lack.
+     */
+    static void markRevision(Transaction sql, ItemClaim claim, long number) throws SQLException {
+        release(sql, new ItemClaim(claim.itemId(), claim.clusterId(), claim.auctionId(), claim.requestId() + "/" + number));
+    }
+
+    /** Returns the number of the latest revision of a claim's result. */
+    static Optional<Long> latestRevision(Transaction sql, ItemClaim claim) throws SQLException {
+        return sql
+                .query(
+                        "SELECT split_part(request_id, '/', 2) FROM gavel_claims WHERE request_id ~ '/[0-9]{1,18}$'"
+                                + " AND (item_id, cluster_id, auction_id, split_part(request_id, '/', 1)) = (?, ?, ?, ?)",
+                        row -> Long.parseLong(row.getString(1)),
+                        key(claim))
+                .stream()
+                .max(Long::compare);
     }
 
     private static Object[] key(ItemClaim claim) {

@@ -2,9 +2,11 @@ package org.gavel.node.catalogue.postgres;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.gavel.node.catalogue.store.StoreException;
+import org.postgresql.util.PSQLWarning;
 import org.slf4j.LoggerFactory;
 
 /** Runs transactions on reused connections. There are at most as many connections as calling threads. */
@@ -28,7 +30,9 @@ final class ConnectionPool implements Transactions {
             Transaction transaction = new Transaction(connection, database);
             transaction.begin();
             T result = work.run(transaction);
+            connection.clearWarnings();
             connection.setAutoCommit(true); // commits
+            requireReplicated(connection);
             idle.push(connection);
             connection = null;
             return result;
@@ -36,6 +40,16 @@ final class ConnectionPool implements Transactions {
             throw new StoreException(database.describe(e), e);
         } finally {
             close(connection);
+        }
+    }
+
+    /** If somebody cancels the wait for a standby, the server reports the commit as a success with a warning. */
+    private static void requireReplicated(Connection connection) throws SQLException {
+        for (SQLWarning warning = connection.getWarnings(); warning != null; warning = warning.getNextWarning()) {
+            if (warning instanceof PSQLWarning fromServer
+                    && "SyncRepWaitForLSN".equals(fromServer.getServerErrorMessage().getRoutine())) {
+                throw new SQLException("the wait for the synchronous standby was cancelled");
+            }
         }
     }
 

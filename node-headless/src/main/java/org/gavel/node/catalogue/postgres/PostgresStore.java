@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.gavel.node.catalogue.store.ItemClaim;
 import org.gavel.node.catalogue.store.ItemSale;
 import org.gavel.node.catalogue.store.ItemStore;
+import org.gavel.node.catalogue.store.ResultRevision;
 import org.gavel.node.catalogue.store.StoreException;
 import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.protocol.auction.Item;
@@ -53,6 +54,7 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
         transactions.transact(sql -> {
             Requirements.checkDatabase(sql);
             Requirements.checkPrivileges(sql);
+            Standbys.require(sql);
             return Status.DONE;
         });
     }
@@ -74,6 +76,7 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
             sql.query(
                     "SELECT FROM " + items.source() + ", gavel_results, gavel_claims, gavel_requests LIMIT 0",
                     row -> true);
+            Standbys.require(sql);
             scanner.startIfDue();
             SkippedRows skipped = scanner.latest();
             return new Health(
@@ -161,14 +164,14 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
 
     @Override
     public String once(String requestId, StoreExecutor.Call<String> work) throws StoreException {
-        return transactions.transact(sql -> {
+        return durably(sql -> {
             sql.lockAll();
+            // A repeat writes its answer again, so that it waits for the standbys as the first attempt did.
             List<String> earlier = sql.query(
-                    "SELECT answer FROM gavel_requests WHERE request_id = ?", row -> row.getString(1), requestId);
-            if (!earlier.isEmpty()) {
-                return earlier.get(0);
-            }
-            String answer = work.run(new PostgresStore(sql, scanner));
+                    "DELETE FROM gavel_requests WHERE request_id = ? RETURNING answer",
+                    row -> row.getString(1),
+                    requestId);
+            String answer = earlier.isEmpty() ? work.run(new PostgresStore(sql, scanner)) : earlier.get(0);
             sql.update("DELETE FROM gavel_requests WHERE answered_at < now() - interval '2 days'");
             sql.update("INSERT INTO gavel_requests (request_id, answer) VALUES (?, ?)", requestId, answer);
             return answer;
@@ -292,14 +295,23 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
         });
     }
 
+    /** Runs a transaction that writes, unless its commit would wait for a standby that is missing. */
+    private <T> T durably(Transactions.Work<T> work) throws StoreException {
+        return transactions.transact(sql -> {
+            Standbys.require(sql);
+            return work.run(sql);
+        });
+    }
+
     @Override
     public Status claim(ItemClaim claim) throws StoreException {
-        return transactions.transact(sql -> {
+        return durably(sql -> {
             sql.lock(claim.itemId());
             if (Claims.isReleased(sql, claim)) {
                 return Status.RELEASED;
             }
             if (Claims.holder(sql, claim.itemId()).equals(Optional.of(claim))) {
+                Claims.holdAgain(sql, claim);
                 return Status.DONE;
             }
             Optional<Status> taken = taken(sql, claim.itemId());
@@ -316,7 +328,7 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
 
     @Override
     public void release(ItemClaim claim) throws StoreException {
-        transactions.transact(sql -> {
+        durably(sql -> {
             sql.lock(claim.itemId());
             Claims.release(sql, claim);
             return Status.DONE;
@@ -326,15 +338,50 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
     @Override
     public Status record(ItemSale sale) throws StoreException {
         ItemClaim claim = sale.claim();
-        return transactions.transact(sql -> {
+        return durably(sql -> {
             sql.lock(claim.itemId());
+            Claims.release(sql, claim);
+            if (Claims.latestRevision(sql, claim).isPresent()) {
+                return Status.DONE;
+            }
             Optional<ItemClaim> seller = Claims.seller(sql, claim.itemId());
             if (seller.isEmpty()) {
                 Claims.insertResult(sql, sale);
             }
-            Claims.release(sql, claim);
             return seller.orElse(claim).equals(claim) ? Status.DONE : Status.SOLD;
         });
+    }
+
+    @Override
+    public Status revise(ResultRevision revision) throws StoreException {
+        ItemClaim claim = revision.claim();
+        return durably(sql -> {
+            Requirements.checkPrivileges(sql);
+            sql.lock(claim.itemId());
+            Claims.release(sql, claim);
+            if (Claims.latestRevision(sql, claim).orElse(0L) > revision.number()) {
+                return Status.DONE;
+            }
+            Claims.markRevision(sql, claim, revision.number());
+            return replaceResult(sql, revision);
+        });
+    }
+
+    private static Status replaceResult(Transaction sql, ResultRevision revision) throws SQLException {
+        String itemId = revision.claim().itemId();
+        Optional<ItemClaim> seller = Claims.seller(sql, itemId);
+        boolean isOwn = seller.equals(Optional.of(revision.claim()));
+        if (isOwn && revision.sale() == null) {
+            Claims.deleteResult(sql, itemId);
+        } else if (isOwn) {
+            Claims.updateResult(sql, revision.sale());
+        } else if (revision.sale() != null && revision.mayInsert()) {
+            if (seller.isPresent()) {
+                return Status.SOLD;
+            }
+            Claims.insertResult(sql, revision.sale());
+        }
+        return Status.DONE;
     }
 
     /** Closes the connections that are not in use. A later call opens a new one. */

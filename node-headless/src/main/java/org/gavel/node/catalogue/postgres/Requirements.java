@@ -13,7 +13,7 @@ final class Requirements {
     private record Grant(String table, List<String> privileges) {}
 
     private static final List<Grant> GRANTS = List.of(
-            new Grant("gavel_results", List.of("SELECT", "INSERT")),
+            new Grant("gavel_results", List.of("SELECT", "INSERT", "UPDATE", "DELETE")),
             new Grant("gavel_claims", List.of("SELECT", "INSERT", "UPDATE")),
             new Grant("gavel_requests", List.of("SELECT", "INSERT", "DELETE")));
 
@@ -51,7 +51,7 @@ final class Requirements {
         }
         if (!missing.isEmpty()) {
             throw new SQLException(
-                    "the user cannot record sales; as the tables' owner, run: " + String.join("; ", missing));
+                    "the user cannot record or correct sales; as the tables' owner, run: " + String.join("; ", missing));
         }
     }
 

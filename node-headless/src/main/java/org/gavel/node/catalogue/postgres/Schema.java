@@ -31,7 +31,7 @@ public final class Schema {
               cluster_id text NOT NULL,
               request_id text NOT NULL,
               recorded_at timestamptz NOT NULL DEFAULT now())""";
-    /** A released claim keeps its row, so that a delayed attempt to take it is refused. */
+    /** A released claim keeps its row, so that a delayed attempt to take it is refused. So does each revision. */
     private static final String CLAIMS =
             """
             CREATE TABLE gavel_claims (
@@ -60,6 +60,7 @@ public final class Schema {
     /** Creates the tables that are missing, and leaves the others as they are. */
     static List<Step> create(Transaction sql) throws SQLException {
         Requirements.checkDatabase(sql);
+        Standbys.require(sql);
         sql.lockAll();
         List<Step> steps = new ArrayList<>();
         steps.add(create(sql, "gavel_items", ITEMS));

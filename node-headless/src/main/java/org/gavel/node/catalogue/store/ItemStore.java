@@ -8,8 +8,8 @@ import org.gavel.protocol.auction.Item;
 
 /**
  * A database of items that several clusters may share. Calls block, may run on several threads at once, and are atomic.
- * A call that failed or timed out may still take effect, even after later calls. {@link #claim}, {@link #release} and
- * {@link #record} are therefore safe to repeat and to reorder.
+ * A call that failed or timed out may still take effect, even after later calls. {@link #claim}, {@link #release},
+ * {@link #record} and {@link #revise} are therefore safe to repeat and to reorder.
  *
  * <p>An item is available if its row is valid, it has no result and nobody holds a claim on it.
  */
@@ -53,7 +53,7 @@ public interface ItemStore {
      */
     record Health(long invalidRows, String firstInvalid) {}
 
-    /** Confirms that the tables can be read. The manager calls this every second or two, so it has to be cheap. */
+    /** Confirms that the tables can be read and that no write would hang. It has to be cheap: it runs every second. */
     Health check() throws StoreException;
 
     /**
@@ -105,7 +105,14 @@ public interface ItemStore {
 
     /**
      * Writes the item's only result and releases the sale's claim, whether or not the item's row or the claim still
-     * exists. Returns DONE (also if this claim's result is already there, which then stays as it is) or SOLD.
+     * exists. Returns DONE (also if this claim's result is already there, which then stays as it is, or if it
+     * has been revised) or SOLD.
      */
     Status record(ItemSale sale) throws StoreException;
+
+    /**
+     * Writes, replaces or deletes the result of one claim, and releases that claim. Returns DONE (also if a later
+     * revision is already there), or SOLD if the item has the result of another auction, which stays.
+     */
+    Status revise(ResultRevision revision) throws StoreException;
 }

@@ -36,6 +36,7 @@ import org.gavel.protocol.host.Timers;
  *       one to release the claim. A cancelled auction keeps its claim until {@code release}.
  *   <li>Every manager repeats open obligations each second. Once the database confirms one, {@code discharge} removes
  *       it and the item from the ring's state. Until then a sold item is neither listed nor started.
+ *   <li>A correction or an erasure of names queues the results that it changes once more ({@link LedgerFollower}).
  * </ol>
  */
 public final class ExternalCatalogue implements Catalogue {
@@ -50,6 +51,7 @@ public final class ExternalCatalogue implements Catalogue {
     private final StoreExecutor store;
     private final RingGroup<RingState> ring;
     private final DatabaseAccess database;
+    private final LedgerFollower ledger;
     private final ObligationWriter writer;
     private final DatabaseClaims claims;
     private final Timers<Timer> timers;
@@ -62,7 +64,8 @@ public final class ExternalCatalogue implements Catalogue {
         this.context = context;
         this.ring = ring;
         database = new DatabaseAccess(context, store);
-        writer = new ObligationWriter(ring, database);
+        ledger = new LedgerFollower(context, ring);
+        writer = new ObligationWriter(ring, database, ledger);
         claims = new DatabaseClaims(ring, database);
         timers = new Timers<>(context.host(), timer -> check());
     }
@@ -86,6 +89,7 @@ public final class ExternalCatalogue implements Catalogue {
     public void onApplied() {
         if (serving && state().isUsed()) {
             timers.setIfIdle(Timer.CHECK, 0);
+            ledger.follow();
             writer.writeNext();
         }
     }
@@ -95,6 +99,7 @@ public final class ExternalCatalogue implements Catalogue {
         serving = false;
         timers.cancelAll();
         database.stop();
+        ledger.stop();
         writer.stop();
         claims.stop();
         List.copyOf(unanswered)
@@ -104,6 +109,7 @@ public final class ExternalCatalogue implements Catalogue {
 
     private void check() {
         database.check();
+        ledger.follow();
         writer.retry();
         timers.set(Timer.CHECK, CHECK_MS);
     }

@@ -4,9 +4,12 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.gavel.node.catalogue.store.ItemStore;
+import org.gavel.node.catalogue.store.ResultRevision;
 import org.gavel.node.catalogue.store.StoreException;
+import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.items.ItemCommand;
@@ -14,7 +17,7 @@ import org.gavel.node.server.state.items.Obligation;
 import org.gavel.protocol.monitor.TraceKind;
 
 /**
- * Carries out the results and releases that the ring has committed. Each is repeated until the database confirms it and
+ * Carries out the results, revisions and releases that the ring has committed. Each is repeated until the database confirms it and
  * the ring's log records that; the database applies it only once.
  */
 final class ObligationWriter {
@@ -23,13 +26,15 @@ final class ObligationWriter {
 
     private final RingGroup<RingState> ring;
     private final DatabaseAccess database;
+    private final LedgerFollower ledger;
     private final Set<String> inFlight = new HashSet<>();
-    /** The auctions that were tried since the last retry, so that one that always fails does not block the others. */
-    private final Set<String> tried = new HashSet<>();
+    /** What was tried since the last retry, so that an obligation that always fails does not block the others. */
+    private final Set<Obligation> tried = new HashSet<>();
     /** Why the latest attempt failed, by auction. */
     private final Map<String, String> failures = new LinkedHashMap<>();
 
-    ObligationWriter(RingGroup<RingState> ring, DatabaseAccess database) {
+    ObligationWriter(RingGroup<RingState> ring, DatabaseAccess database, LedgerFollower ledger) {
+        this.ledger = ledger;
         this.ring = ring;
         this.database = database;
     }
@@ -50,14 +55,32 @@ final class ObligationWriter {
                 database.problem().isEmpty() ? ring.state().items().external().obligations() : List.of();
         for (Obligation obligation : open) {
             String auctionId = obligation.claim().auctionId();
-            if (obligation.kind() != Obligation.Kind.HOLD && inFlight.size() < IN_FLIGHT_MAX && tried.add(auctionId)) {
+            boolean isDue = obligation.kind() != Obligation.Kind.HOLD && !inFlight.contains(auctionId);
+            if (isDue && inFlight.size() < IN_FLIGHT_MAX && tried.add(obligation)) {
                 inFlight.add(auctionId);
                 database.call(
-                        store -> write(store, obligation),
-                        status -> onWritten(auctionId, status),
+                        callFor(obligation, open),
+                        status -> onWritten(obligation, status),
                         reason -> onFailed(auctionId, reason));
             }
         }
+    }
+
+    /** An item has one result, so those that the ledger has taken from its other auctions go first. */
+    private StoreExecutor.Call<ItemStore.Status> callFor(Obligation obligation, List<Obligation> open) {
+        Optional<ResultRevision> revision = ledger.revisionOf(obligation);
+        List<ResultRevision> deletions = open.stream()
+                .filter(other -> other.revision() > 0 && !other.equals(obligation))
+                .filter(other -> other.claim().itemId().equals(obligation.claim().itemId()))
+                .flatMap(other -> ledger.revisionOf(other).stream())
+                .filter(other -> other.sale() == null)
+                .toList();
+        return store -> {
+            for (ResultRevision deletion : deletions) {
+                store.revise(deletion);
+            }
+            return revision.isPresent() ? store.revise(revision.get()) : write(store, obligation);
+        };
     }
 
     private static ItemStore.Status write(ItemStore store, Obligation obligation) throws StoreException {
@@ -68,7 +91,8 @@ final class ObligationWriter {
         return ItemStore.Status.DONE;
     }
 
-    private void onWritten(String auctionId, ItemStore.Status status) {
+    private void onWritten(Obligation obligation, ItemStore.Status status) {
+        String auctionId = obligation.claim().auctionId();
         inFlight.remove(auctionId);
         failures.remove(auctionId);
         boolean conflict = status == ItemStore.Status.SOLD;
@@ -76,7 +100,7 @@ final class ObligationWriter {
             database.trace(
                     TraceKind.CATALOGUE_CONFLICT, "the database has another result for the item of " + auctionId);
         }
-        ring.group().propose(new ItemCommand.Discharge(auctionId, conflict).toBytes(), 0);
+        ring.group().propose(new ItemCommand.Discharge(auctionId, conflict, obligation.revision()).toBytes(), 0);
         writeNext();
     }
 

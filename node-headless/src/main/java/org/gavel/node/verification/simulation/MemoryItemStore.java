@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import org.gavel.node.catalogue.store.ItemClaim;
 import org.gavel.node.catalogue.store.ItemSale;
 import org.gavel.node.catalogue.store.ItemStore;
+import org.gavel.node.catalogue.store.ResultRevision;
 import org.gavel.node.catalogue.store.StoreException;
 import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.protocol.auction.Item;
@@ -24,6 +25,7 @@ public final class MemoryItemStore implements ItemStore {
     private final Map<String, ItemClaim> claims = new TreeMap<>();
     private final Set<ItemClaim> released = new HashSet<>();
     private final Map<String, ItemSale> results = new TreeMap<>();
+    private final Map<ItemClaim, Long> revisions = new HashMap<>();
     private final Map<String, String> answers = new HashMap<>();
 
     /** Returns the claims that are held. */
@@ -138,7 +140,27 @@ public final class MemoryItemStore implements ItemStore {
     @Override
     public Status record(ItemSale sale) {
         release(sale.claim());
+        if (revisions.containsKey(sale.claim())) {
+            return Status.DONE;
+        }
         ItemSale first = results.computeIfAbsent(sale.claim().itemId(), id -> sale);
         return first.claim().equals(sale.claim()) ? Status.DONE : Status.SOLD;
+    }
+
+    @Override
+    public Status revise(ResultRevision revision) {
+        ItemClaim claim = revision.claim();
+        release(claim);
+        if (revisions.merge(claim, revision.number(), Math::max) > revision.number()) {
+            return Status.DONE;
+        }
+        ItemSale present = results.get(claim.itemId());
+        boolean isOwn = present != null && present.claim().equals(claim);
+        boolean isWanted = revision.sale() != null && revision.mayInsert();
+        if (isOwn || present == null && isWanted) {
+            results.compute(claim.itemId(), (id, old) -> revision.sale());
+            return Status.DONE;
+        }
+        return isWanted ? Status.SOLD : Status.DONE;
     }
 }

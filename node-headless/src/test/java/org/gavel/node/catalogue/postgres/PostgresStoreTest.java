@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.stream.IntStream;
 import org.gavel.node.catalogue.store.ItemClaim;
 import org.gavel.node.catalogue.store.ItemSale;
 import org.gavel.node.catalogue.store.ItemStore.Status;
+import org.gavel.node.catalogue.store.ResultRevision;
 import org.gavel.node.catalogue.store.StoreException;
 import org.gavel.protocol.auction.Item;
 import org.junit.jupiter.api.AfterAll;
@@ -66,6 +68,51 @@ class PostgresStoreTest {
     @AfterEach
     void disconnect() {
         store.close();
+    }
+
+    private List<String> results() throws SQLException {
+        return postgres.rows("SELECT cluster_id, winner_name, price_cents FROM gavel_results");
+    }
+
+    @Test
+    void shouldKeepTheLatestRevisionOfAResultInWhateverOrderTheyArrive() throws Exception {
+        ItemSale hammer = new ItemSale(OURS, "1", "Anna", 50_00);
+        ResultRevision corrected = new ResultRevision(OURS, new ItemSale(OURS, "2", "Ben", 45_00), 9, true);
+        store.record(hammer);
+        store.revise(corrected);
+        store.record(hammer);
+        assertThat(results()).containsExactly("a1|Ben|4500");
+
+        store.revise(new ResultRevision(OURS, null, 10, true));
+        store.revise(corrected);
+        store.record(hammer);
+        assertThat(results()).isEmpty();
+        assertThat(store.claims()).isEmpty();
+    }
+
+    @Test
+    void shouldLeaveAnotherClustersResultAndOneThatWasDeletedAsTheyAre() throws Exception {
+        ItemSale renamed = new ItemSale(OURS, "1", "Guest A", 50_00);
+        store.revise(new ResultRevision(OURS, renamed, 1, false));
+        assertThat(results()).isEmpty();
+
+        store.record(new ItemSale(THEIRS, "3", "Carl", 60_00));
+        assertThat(store.revise(new ResultRevision(OURS, null, 2, true))).isEqualTo(Status.DONE);
+        assertThat(store.revise(new ResultRevision(OURS, renamed, 3, true))).isEqualTo(Status.SOLD);
+        assertThat(results()).containsExactly("b2|Carl|6000");
+    }
+
+    @Test
+    void shouldRecordWithTheGrantsOfEarlierVersionsAndNameThoseThatACorrectionNeeds() throws Exception {
+        postgres.execute("CREATE ROLE earlier LOGIN PASSWORD '" + TemporaryPostgres.PASSWORD + "';"
+                + "GRANT USAGE ON SCHEMA public TO earlier; GRANT SELECT, INSERT ON gavel_results TO earlier;"
+                + "GRANT ALL ON gavel_items, gavel_claims, gavel_requests TO earlier");
+        DatabaseUrl url = new DatabaseUrl(postgres.url().replace("user=gavel", "user=earlier"));
+        try (PostgresStore limited = new PostgresStore(new PostgresConnector(url, TemporaryPostgres.PASSWORD))) {
+            assertThat(limited.record(new ItemSale(OURS, "1", "Anna", 50_00))).isEqualTo(Status.DONE);
+            assertThatThrownBy(() -> limited.revise(new ResultRevision(OURS, null, 1, true)))
+                    .hasMessageContaining("GRANT SELECT, INSERT, UPDATE, DELETE ON gavel_results TO earlier");
+        }
     }
 
     /** Reads every page, two items at a time. */

@@ -156,6 +156,19 @@ public final class TemporaryPostgres implements AutoCloseable {
         restart();
     }
 
+    /** Starts a process that receives the server's log and confirms it, as a standby of this name does. */
+    public Process startReceiver(String name, Path directory) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(
+                        programs.resolve("pg_receivewal").toString(),
+                        "--synchronous",
+                        "--directory=" + directory,
+                        "--dbname=host=127.0.0.1 port=" + port + " user=gavel application_name=" + name)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+        builder.environment().put("PGPASSWORD", PASSWORD);
+        return builder.start();
+    }
+
     private void run(String program, String... arguments) throws IOException {
         List<String> command = new ArrayList<>();
         if (root) {

@@ -18,7 +18,7 @@ public class ExternalCatalogueContractTest extends CatalogueContract {
     private static final long AUCTION_MS = 3_000;
     private static final long WAIT_MS = 20_000;
 
-    private final World world = new World(1);
+    protected final World world = new World(1);
     private String auctionId;
 
     /** Returns an empty store. */

@@ -1,8 +1,10 @@
 package org.gavel.node.server.state.items;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import java.util.List;
 import org.gavel.node.catalogue.ItemCatalogue;
+import org.gavel.node.catalogue.store.ItemClaim;
 import org.gavel.node.server.state.command.RequestedCommand;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
@@ -78,16 +80,42 @@ public sealed interface ItemCommand extends RingCommand {
      * The database has confirmed the result or the release that the cluster owed it for this auction.
      *
      * @param conflict true if the database refused the result because it has another one for the item
+     * @param revision that of the obligation which was carried out
      */
-    record Discharge(String auctionId, boolean conflict) implements ItemCommand {
+    record Discharge(String auctionId, boolean conflict, long revision) implements ItemCommand {
         @Override
         public void addTo(JsonObject json) {
-            Json.add(json, "auctionId", auctionId, "conflict", conflict);
+            Json.add(json, "auctionId", auctionId, "conflict", conflict, "revision", revision == 0 ? null : revision);
         }
 
         @Override
         public RingOutcome applyTo(ItemState items) {
             return items.discharge(this);
+        }
+    }
+
+    /**
+     * Queues the results that the ledger has changed. It has no names, because it may follow an erasure that its manager
+     * had not applied yet.
+     *
+     * @param after the revision of the mark with which the manager has compared the ledger
+     * @param changed the auctions with another buyer or price, or that have got or lost their result
+     * @param renamed the auctions whose buyer only has another name
+     */
+    record Revise(long after, LedgerMark mark, List<ItemClaim> changed, List<ItemClaim> renamed)
+            implements ItemCommand {
+        @Override
+        public void addTo(JsonObject json) {
+            Json.add(json, "after", after, "mark", mark.toJson(), "changed", toJson(changed), "renamed", toJson(renamed));
+        }
+
+        private static JsonArray toJson(List<ItemClaim> claims) {
+            return Json.array(claims, claim -> Obligation.addClaim(new JsonObject(), claim));
+        }
+
+        @Override
+        public RingOutcome applyTo(ItemState items) {
+            return items.external().revise(this);
         }
     }
 
@@ -103,7 +131,13 @@ public sealed interface ItemCommand extends RingCommand {
                         in.textOr("seller", TEXT_CHARS_MAX, ""),
                         ItemChange.fromJson(in.object("change", "the change")));
             case "connect" -> new Connect();
-            case "discharge" -> new Discharge(auctionId(in), in.flagOr("conflict", false));
+            case "discharge" -> new Discharge(auctionId(in), in.flagOr("conflict", false), in.numberOr("revision", 0L));
+            case "revise" ->
+                new Revise(
+                        in.number("after"),
+                        LedgerMark.fromJson(in.object("mark", "the ledger's mark")),
+                        in.list("changed", ExternalItems.REVISIONS_MAX, Obligation::claimIn),
+                        in.list("renamed", ExternalItems.REVISIONS_MAX, Obligation::claimIn));
             default -> null;
         };
     }

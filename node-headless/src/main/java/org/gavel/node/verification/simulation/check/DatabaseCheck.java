@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.gavel.node.catalogue.store.ItemClaim;
 import org.gavel.node.catalogue.store.ItemSale;
+import org.gavel.node.server.catalogue.LedgerResults;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.node.server.state.directory.DirectoryEntry;
@@ -116,7 +117,7 @@ public final class DatabaseCheck {
     private List<Violation> violations(RingState state) {
         List<Violation> violations = new ArrayList<>();
         Set<ItemSale> written = own(state, tables.results());
-        Set<ItemSale> expected = own(state, List.copyOf(sold.values()));
+        Set<ItemSale> expected = own(state, expectedSales(state));
         if (!written.equals(expected)) {
             violations.add(new Violation(
                     InvariantNames.RESULT_WRITTEN, "the ring sold " + expected + ", but the database has " + written));
@@ -142,6 +143,17 @@ public final class DatabaseCheck {
             }
         }
         return violations;
+    }
+
+    /** The sales are as their auctions ended, until the ledger has an entry or the names are erased. */
+    private List<ItemSale> expectedSales(RingState state) {
+        if (state.event().ledger().size() == 0 && state.erasure().isEmpty()) {
+            return List.copyOf(sold.values());
+        }
+        LedgerResults results = new LedgerResults(state, state.event().ledger().size());
+        return results.claims().stream()
+                .flatMap(claim -> results.sale(claim).stream())
+                .toList();
     }
 
     private static Set<ItemSale> own(RingState state, List<ItemSale> sales) {
