@@ -206,7 +206,8 @@ class WebGuestsTest {
 
         assertThat(lossy.refusal(phone.signIn(anna.paddle(), code, token(2)))).contains("revoked");
         assertThat(lossy.refusal(phone.checkIn("Anna", token(3)))).contains("revoked");
-        assertThat(lossy.await("the directory", phone.currentDirectory(), 30_000).guests())
+        assertThat(lossy.await("the directory", phone.currentDirectory(), 30_000)
+                        .guests())
                 .containsExactly(anna);
         RingState restored = new RingState();
         assertThatNoException().isThrownBy(() -> restored.restore(lossy.state().snapshot()));

@@ -70,8 +70,8 @@ public record Reason(String code, List<String> arguments, String text) {
 
     /** Returns this reason without the reserve, which stored outcomes have as an argument or in their text. */
     public Reason withoutReserve() {
-        boolean namesReserve =
-                code.equals(ReasonCode.RESERVE_NOT_REACHED.code()) || text.matches("the reserve of \\S+ was not reached");
+        boolean namesReserve = code.equals(ReasonCode.RESERVE_NOT_REACHED.code())
+                || text.matches("the reserve of \\S+ was not reached");
         return namesReserve ? ReasonCode.RESERVE_NOT_REACHED.with() : this;
     }
 

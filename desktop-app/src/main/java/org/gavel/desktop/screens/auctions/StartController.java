@@ -201,9 +201,7 @@ final class StartController {
         AuctionList list = desk.view().get().market().list();
         // An item without a reserve comes first, because any bid can win it.
         Optional<ItemInfo> item = (list == null ? List.<ItemInfo>of() : list.items())
-                .stream()
-                        .min(Comparator.comparing(ItemInfo::hasReserve)
-                                .thenComparingLong(ItemInfo::startPriceCents));
+                .stream().min(Comparator.comparing(ItemInfo::hasReserve).thenComparingLong(ItemInfo::startPriceCents));
         if (item.isEmpty()) {
             desk.notify(Notice.warning(
                     "Could not start the auction",

@@ -91,7 +91,9 @@ public final class Claims {
      * slash and the number, so it outlasts a deleted result and needs no column that older tables lack.
      */
     static void markRevision(Transaction sql, ItemClaim claim, long number) throws SQLException {
-        release(sql, new ItemClaim(claim.itemId(), claim.clusterId(), claim.auctionId(), claim.requestId() + "/" + number));
+        release(
+                sql,
+                new ItemClaim(claim.itemId(), claim.clusterId(), claim.auctionId(), claim.requestId() + "/" + number));
     }
 
     /** Returns the number of the latest revision of a claim's result. */

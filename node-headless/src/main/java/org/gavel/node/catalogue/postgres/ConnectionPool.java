@@ -47,7 +47,8 @@ final class ConnectionPool implements Transactions {
     private static void requireReplicated(Connection connection) throws SQLException {
         for (SQLWarning warning = connection.getWarnings(); warning != null; warning = warning.getNextWarning()) {
             if (warning instanceof PSQLWarning fromServer
-                    && "SyncRepWaitForLSN".equals(fromServer.getServerErrorMessage().getRoutine())) {
+                    && "SyncRepWaitForLSN"
+                            .equals(fromServer.getServerErrorMessage().getRoutine())) {
                 throw new SQLException("the wait for the synchronous standby was cancelled");
             }
         }

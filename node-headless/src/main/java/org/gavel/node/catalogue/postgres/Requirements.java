@@ -50,8 +50,8 @@ final class Requirements {
             }
         }
         if (!missing.isEmpty()) {
-            throw new SQLException(
-                    "the user cannot record or correct sales; as the tables' owner, run: " + String.join("; ", missing));
+            throw new SQLException("the user cannot record or correct sales; as the tables' owner, run: "
+                    + String.join("; ", missing));
         }
     }
 

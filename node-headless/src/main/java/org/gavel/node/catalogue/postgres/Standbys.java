@@ -7,8 +7,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The synchronous standbys that the server waits for. No timeout ends that wait, and the backend outlasts its client, so
- * Gavel looks before it writes. It reads only what the server shows to a user without special rights.
+ * The synchronous standbys that the server waits for. No timeout ends that wait, and the backend outlasts its client,
+ * so Gavel looks before it writes. It reads only what the server shows to a user without special rights.
  *
  * @param needed how many of them have to confirm a commit
  * @param names their application names, where a star stands for any
@@ -18,7 +18,8 @@ record Standbys(int needed, List<String> names) {
     private static final int OVERDUE_S = 2;
 
     private static final String ANY = "*";
-    private static final Pattern COUNTED = Pattern.compile("(?is)\\s*(?:(?:FIRST|ANY)\\s+)?([0-9]{1,9})\\s*\\((.*)\\)\\s*");
+    private static final Pattern COUNTED =
+            Pattern.compile("(?is)\\s*(?:(?:FIRST|ANY)\\s+)?([0-9]{1,9})\\s*\\((.*)\\)\\s*");
     private static final Pattern NAME = Pattern.compile("\"((?:[^\"]|\"\")*)\"|[^\\s,\"]+");
 
     /** Reads the setting {@code synchronous_standby_names}. */
@@ -27,7 +28,8 @@ record Standbys(int needed, List<String> names) {
         boolean hasCount = counted.matches();
         List<String> names = NAME.matcher(hasCount ? counted.group(2) : setting)
                 .results()
-                .map(name -> name.group(1) == null ? name.group() : name.group(1).replace("\"\"", "\""))
+                .map(name ->
+                        name.group(1) == null ? name.group() : name.group(1).replace("\"\"", "\""))
                 .toList();
         return new Standbys(hasCount ? Integer.parseInt(counted.group(1)) : Math.min(1, names.size()), names);
     }

@@ -105,8 +105,8 @@ public interface ItemStore {
 
     /**
      * Writes the item's only result and releases the sale's claim, whether or not the item's row or the claim still
-     * exists. Returns DONE (also if this claim's result is already there, which then stays as it is, or if it
-     * has been revised) or SOLD.
+     * exists. Returns DONE (also if this claim's result is already there, which then stays as it is, or if it has been
+     * revised) or SOLD.
      */
     Status record(ItemSale sale) throws StoreException;
 

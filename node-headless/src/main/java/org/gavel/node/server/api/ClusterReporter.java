@@ -66,14 +66,7 @@ final class ClusterReporter {
 
     String list(List<ItemInfo> items, String next, CatalogueStatus catalogue) {
         return GSON.toJson(new AuctionList(
-                items,
-                auctions(false),
-                health.notice(),
-                health.nodesToSwitchOn(),
-                null,
-                next,
-                catalogue,
-                doubt()));
+                items, auctions(false), health.notice(), health.nodesToSwitchOn(), null, next, catalogue, doubt()));
     }
 
     /** Returns the ledger's warning if this node has no quorum, so that all reads carry the same one. */
@@ -343,7 +336,9 @@ final class ClusterReporter {
                     result == null || result.winnerName().isEmpty() ? null : result.winnerName(),
                     result == null ? 0 : result.standing().bids(),
                     0,
-                    result == null || result.sold() || result.reason().isEmpty() ? null : result.why().withoutReserve().sentence(),
+                    result == null || result.sold() || result.reason().isEmpty()
+                            ? null
+                            : result.why().withoutReserve().sentence(),
                     null,
                     result == null || !result.sold() ? null : result.winner().toString());
         }

@@ -60,10 +60,9 @@ final class ListRequests {
         AuctionManager auctionManager = current.auctionManager();
         Catalogue catalogue = auctionManager.catalogue();
         ReserveReader reader = ReserveReader.of(context, current.ring().state(), client, request.client());
-        CompletableFuture<Shown> search = withTimeout(catalogue
-                .search(query)
-                .thenCompose(page ->
-                        reader.describe(page.items(), catalogue).thenApply(items -> new Shown(items, page.next()))));
+        CompletableFuture<Shown> search =
+                withTimeout(catalogue.search(query).thenCompose(page -> reader.describe(page.items(), catalogue)
+                        .thenApply(items -> new Shown(items, page.next()))));
         searching.add(request.requestId());
         search.whenComplete((page, failure) -> {
             searching.remove(request.requestId());
@@ -74,7 +73,8 @@ final class ListRequests {
                 onFailure(client, request, catalogue, CatalogueException.of(failure));
                 return;
             }
-            String body = reporter.list(page.items(), page.next(), catalogue.status().orElse(null));
+            String body =
+                    reporter.list(page.items(), page.next(), catalogue.status().orElse(null));
             if (page.items().size() <= 1 || ItemCalls.fitsInMessage(body)) {
                 context.links().send(client, Links.NODE_GROUP, success.apply(request, body));
             } else {

@@ -90,8 +90,7 @@ final class LedgerFollower {
     private ItemCommand.Revise compare(LedgerMark mark, LedgerMark next, boolean isErased) {
         LedgerResults before = new LedgerResults(ring.state(), mark.entries());
         LedgerResults after = new LedgerResults(ring.state(), next.entries());
-        Predicate<ItemClaim> differs =
-                claim -> !withoutName(before.sale(claim)).equals(withoutName(after.sale(claim)));
+        Predicate<ItemClaim> differs = claim -> !withoutName(before.sale(claim)).equals(withoutName(after.sale(claim)));
         Set<String> freedItems = new HashSet<>();
         after.claims().stream()
                 .filter(claim -> differs.test(claim) && after.sale(claim).isEmpty())

@@ -15,6 +15,7 @@ import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.wire.MalformedException;
@@ -26,11 +27,15 @@ public final class LedgerResults {
 
     /** Computes the results after the first {@code entries} entries. */
     public LedgerResults(RingState ring, int entries) {
+        this(ring, ring.event().ledger().all().stream().limit(entries).toList());
+    }
+
+    LedgerResults(RingState ring, List<LedgerEntry> entries) {
         List<DirectoryEntry> ended = ring.directory().auctions().stream()
                 .filter(auction -> auction.stage() == AuctionStage.FINISHED
                         && auction.assignment().item().sale() == null)
-                .sorted(Comparator.comparingLong(auction -> auction.assignment().group()
-                        - ring.view().id().foundation()))
+                .sorted(Comparator.comparingLong(auction ->
+                        auction.assignment().group() - ring.view().id().foundation()))
                 .toList();
         String clusterId = Long.toHexString(ring.view().id().foundation());
         claims = ended.stream()
@@ -42,9 +47,7 @@ public final class LedgerResults {
                 .toList();
         Map<String, ItemClaim> byAuction = new HashMap<>();
         claims.forEach(claim -> byAuction.put(claim.auctionId(), claim));
-        Ledger ledger = Ledger.of(
-                ended.stream().map(LedgerResults::asEnded).toList(),
-                ring.event().ledger().all().stream().limit(entries).toList());
+        Ledger ledger = Ledger.of(ended.stream().map(LedgerResults::asEnded).toList(), entries);
         ledger.rows().stream()
                 .filter(ResultRow::isSold)
                 .forEach(row -> sales.put(row.saleId(), sale(byAuction.get(row.saleId()), row)));

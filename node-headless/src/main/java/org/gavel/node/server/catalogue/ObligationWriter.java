@@ -17,8 +17,8 @@ import org.gavel.node.server.state.items.Obligation;
 import org.gavel.protocol.monitor.TraceKind;
 
 /**
- * Carries out the results, revisions and releases that the ring has committed. Each is repeated until the database confirms it and
- * the ring's log records that; the database applies it only once.
+ * Carries out the results, revisions and releases that the ring has committed. Each is repeated until the database
+ * confirms it and the ring's log records that; the database applies it only once.
  */
 final class ObligationWriter {
     /** A backlog is written this many at a time, so that it leaves room for other calls. */
@@ -71,7 +71,8 @@ final class ObligationWriter {
         Optional<ResultRevision> revision = ledger.revisionOf(obligation);
         List<ResultRevision> deletions = open.stream()
                 .filter(other -> other.revision() > 0 && !other.equals(obligation))
-                .filter(other -> other.claim().itemId().equals(obligation.claim().itemId()))
+                .filter(other ->
+                        other.claim().itemId().equals(obligation.claim().itemId()))
                 .flatMap(other -> ledger.revisionOf(other).stream())
                 .filter(other -> other.sale() == null)
                 .toList();

@@ -3,6 +3,7 @@ package org.gavel.node.server.manager;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.gavel.node.server.catalogue.SecondSale;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.ClusterCommand;
@@ -43,9 +44,12 @@ public final class LedgerService {
         decide(client, request, (argument, requestId) -> {
             EventStateCommand.Enter entry = EventStateCommand.Enter.read(
                     argument, requestId, request.client(), context.host().wallClockMs());
-            return ring.state().access().people().isOwnedByOther(entry.byName(), access.keyOf(client))
-                    ? new ClusterCommand.Refuse(requestId, "your name belongs to someone on another machine")
-                    : entry;
+            if (ring.state().access().people().isOwnedByOther(entry.byName(), access.keyOf(client))) {
+                return new ClusterCommand.Refuse(requestId, "your name belongs to someone on another machine");
+            }
+            return SecondSale.refusal(ring.state(), entry)
+                    .<RingCommand>map(reason -> new ClusterCommand.Refuse(requestId, reason))
+                    .orElse(entry);
         });
     }
 

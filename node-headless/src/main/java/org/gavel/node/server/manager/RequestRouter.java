@@ -64,8 +64,7 @@ public final class RequestRouter {
             case SIGN_IN -> web.onSignIn(client, request);
             case SIGN_OUT -> web.onSignOut(client, request);
             case OWN_CODE -> web.onOwnCode(client, request);
-            case ADD_TOKENS, ISSUE_CODES, SET_CONTACTS, BLOCK, PICTURES, EVENT ->
-                web.onChange(client, request);
+            case ADD_TOKENS, ISSUE_CODES, SET_CONTACTS, BLOCK, PICTURES, EVENT -> web.onChange(client, request);
             case WEB_ADDRESS -> web.onAnnounce(client, request);
             case NO_WEB_ADDRESS -> web.onWithdraw(client, request);
             default -> throw new IllegalArgumentException("unknown request '" + request.kind() + "'");

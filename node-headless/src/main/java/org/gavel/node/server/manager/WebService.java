@@ -30,9 +30,9 @@ import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
 /**
- * Handles the requests that change the web directory. Any client may check a guest in or sign one in or out, only a node's own
- * key may announce its address, a seller may set pictures, and everything else needs a clerk. A handler refuses a
- * malformed request by throwing an {@link IllegalArgumentException}.
+ * Handles the requests that change the web directory. Any client may check a guest in or sign one in or out, only a
+ * node's own key may announce its address, a seller may set pictures, and everything else needs a clerk. A handler
+ * refuses a malformed request by throwing an {@link IllegalArgumentException}.
  */
 public final class WebService {
     private final NodeContext context;
@@ -87,8 +87,8 @@ public final class WebService {
     }
 
     /**
-     * Signs out a whole paddle for a clerk, or one token for anybody. An unknown token goes through the log too, because
-     * a deposed manager may lack its check-in.
+     * Signs out a whole paddle for a clerk, or one token for anybody. An unknown token goes through the log too,
+     * because a deposed manager may lack its check-in.
      */
     public void onSignOut(NodeRef client, Message.Request request) {
         if (read(request, in -> in.has("paddle"))) {

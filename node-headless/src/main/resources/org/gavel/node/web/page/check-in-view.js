@@ -82,7 +82,8 @@ export class CheckInView {
         : t("checkIn.otherGuest");
     setText(byId("check-in-problem"), advice(!!checkInClosed, taken, refused));
     setText(byId("check-in-other"), signsIn && !checkInClosed && other);
-    setText(byId("check-in-intro"), signsIn ? t("signIn.intro") : t("checkIn.intro"));
+    // An erasure has revoked the card and its code too.
+    setText(byId("check-in-intro"), !refused?.isErased && (signsIn ? t("signIn.intro") : t("checkIn.intro")));
     show(byId("check-in-form"), !signsIn);
     // After check-in has closed, a guest who checked in at another address can still look for that paddle.
     show(byId("check-in-known"), !search && !refused?.isRevoked);

@@ -104,7 +104,8 @@ class SynchronousStandbyTest {
 
         postgres.execute("ALTER SYSTEM SET synchronous_standby_names = 'FIRST 2 (spare, other)'");
         postgres.execute("SELECT pg_reload_conf()");
-        Eventually.USUALLY.holds("the check names the other standby", () -> problem().contains("standby other is not"));
+        Eventually.USUALLY.holds(
+                "the check names the other standby", () -> problem().contains("standby other is not"));
     }
 
     private String problem() {

@@ -120,7 +120,8 @@ class SecretReservesTest {
     void shouldNotNameTheReserveInARefusal() {
         run("item add Harp --start-price 100 --reserve 735.19 --as sela");
 
-        assertThat(program.run("item edit harp --buy-now 200 --as mika".split(" "))).isNotZero();
+        assertThat(program.run("item edit harp --buy-now 200 --as mika".split(" ")))
+                .isNotZero();
         assertThat(program.err.toString()).contains("below the reserve").doesNotContainPattern(RESERVE);
     }
 

@@ -1,6 +1,7 @@
 package org.gavel.node.server.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.SplittableRandom;
@@ -81,7 +82,7 @@ class CorrectedResultsTest {
     }
 
     @Test
-    void shouldSellAVoidedItemAgainAndReportTwoSalesOfIt() {
+    void shouldSellAVoidedItemAgainButNotToTwoBuyers() {
         start(1);
         sell("vase", "Berta", 25_00);
         enter(ledger -> ledger.changes().voidSale("vase-1", "vase"));
@@ -89,12 +90,45 @@ class CorrectedResultsTest {
         sell("vase", "Carl", 30_00);
         assertThat(table()).containsExactly("vase-2 Carl 3000");
 
-        enter(ledger -> ledger.changes().reverse(1));
-        assertThat(table()).containsExactly("vase-2 Carl 3000");
-        assertThat(status().conflict()).contains("vase-1");
-
+        assertThatThrownBy(() -> enter(ledger -> ledger.changes().reverse(1)))
+                .hasMessageContaining("item 'vase' is sold in vase-2; void that sale first");
         enter(ledger -> ledger.changes().voidSale("vase-2", "vase"));
+        enter(ledger -> ledger.changes().reverse(1));
         assertThat(table()).containsExactly("vase-1 Berta 2500");
+        assertThat(status().conflict()).isNull();
+    }
+
+    @Test
+    void shouldNotTakeAVoidBackWhileTheItemIsAuctionedAgain() {
+        start(1);
+        sell("vase", "Berta", 25_00);
+        enter(ledger -> ledger.changes().voidSale("vase-1", "vase"));
+        assertThat(table()).isEmpty();
+        await(clerk.start("vase", 600_000));
+
+        assertThatThrownBy(() -> enter(ledger -> ledger.changes().reverse(1)))
+                .hasMessageContaining("is being auctioned again in vase-2");
+    }
+
+    @Test
+    void shouldReportTwoSalesThatDesksRestoreAtOnceUntilOneIsVoided() {
+        start(1);
+        for (int sale = 1; sale <= 2; sale++) {
+            String auctionId = "vase-" + sale;
+            sell("vase", "Buyer" + sale, 25_00);
+            enter(ledger -> ledger.changes().voidSale(auctionId, "vase"));
+            assertThat(table()).isEmpty();
+        }
+        await(CompletableFuture.allOf(
+                clerk.client().record(new Change.Reversal(1), "a slip"),
+                clerk.client().record(new Change.Reversal(2), "a slip")));
+        assertThat(table()).hasSize(1);
+        String written = database.tables().results().get(0).claim().auctionId();
+        String refused = written.equals("vase-1") ? "vase-2" : "vase-1";
+        assertThat(status().conflict()).contains(refused);
+
+        enter(ledger -> ledger.changes().voidSale(written, "vase"));
+        assertThat(table()).singleElement().asString().startsWith(refused);
         assertThat(status().conflict()).isNull();
     }
 
@@ -183,7 +217,9 @@ class CorrectedResultsTest {
                         case 1 -> ledger.changes().correct(sale, item, null, null, cents);
                         case 2 -> ledger.changes().correct(sale, item, 7, "Dora", cents);
                         case 3 -> ledger.changes().exclude(sale, random.nextInt(3) == 0);
-                        default -> ledger.changes().reverse(Math.max(1, ledger.entries().size()));
+                        default ->
+                            ledger.changes()
+                                    .reverse(Math.max(1, ledger.entries().size()));
                     };
             until(clerk.client().record(change, "a slip")::isDone);
         } catch (LedgerException e) {

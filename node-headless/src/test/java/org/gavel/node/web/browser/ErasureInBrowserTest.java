@@ -27,7 +27,8 @@ class ErasureInBrowserTest {
 
             await(venue.cluster.clerk().eraseNames());
 
-            page.awaitText("The organiser has erased the guests’ names, which signed this phone out of paddle " + paddle);
+            page.awaitText(
+                    "The organiser has erased the guests’ names, which signed this phone out of paddle " + paddle);
             assertThat(page.announced()).doesNotContain("Wi-Fi");
             assertThat((String) page.script("return JSON.stringify(localStorage) + document.body.textContent"))
                     .doesNotContain("Annabel");

@@ -51,7 +51,9 @@ class SignOutInBrowserTest extends SharedSale {
     private void assertNextPersonFindsNoPaddle() throws Exception {
         page.tap("I already have a paddle");
         page.until("the search has ended", () -> page.has("textbox", "Short code") || page.has("link", "Paddle *"));
-        assertThat(page.has("link", "Paddle *")).as("the next person has the paddle").isFalse();
+        assertThat(page.has("link", "Paddle *"))
+                .as("the next person has the paddle")
+                .isFalse();
     }
 
     private void assertNoTraceOf(String... secrets) {

@@ -175,7 +175,7 @@ public sealed interface EventStateCommand extends RingCommand {
         /** Web nodes announce their addresses to any ring, and phones bring the tokens of other events to it. */
         @Override
         public boolean isUsersData() {
-            return !(change instanceof WebChange.Announce 
+            return !(change instanceof WebChange.Announce
                     || change instanceof WebChange.Withdraw
                     || change instanceof WebChange.RevokeToken);
         }

@@ -11,8 +11,9 @@ import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * Remembers the hashes of the tokens that phones have revoked most recently. A phone sends its sign-in to a frozen node,
- * repeats it at another and later signs out. When the first node resumes, its request must not bring the token back.
+ * Remembers the hashes of the tokens that phones have revoked most recently. A phone sends its sign-in to a frozen
+ * node, repeats it at another and later signs out. When the first node resumes, its request must not bring the token
+ * back.
  */
 final class RevokedTokens {
     static final String FIELD = "revokedTokens";

@@ -99,7 +99,8 @@ public final class ExternalItems {
             return held;
         }
         if (status == ItemStatus.SOLD) {
-            return new Obligation(Obligation.Kind.RECORD, claim, sale(claim, resultOfAuction.apply(claim.auctionId())), 0);
+            return new Obligation(
+                    Obligation.Kind.RECORD, claim, sale(claim, resultOfAuction.apply(claim.auctionId())), 0);
         }
         stock.remove(claim.itemId());
         return new Obligation(Obligation.Kind.RELEASE, claim, null, 0);
@@ -130,7 +131,8 @@ public final class ExternalItems {
 
     /** Replaces an open release or revision, whose work the new one includes. */
     private void queue(Obligation.Kind kind, ItemClaim claim) {
-        Obligation.Kind open = obligation(claim.auctionId()).map(Obligation::kind).orElse(kind);
+        Obligation.Kind open =
+                obligation(claim.auctionId()).map(Obligation::kind).orElse(kind);
         if (open != Obligation.Kind.HOLD && open != Obligation.Kind.RECORD) {
             Obligation.Kind both = open == kind ? kind : Obligation.Kind.REVISE;
             obligations.put(claim.auctionId(), new Obligation(both, claim, null, mark.revision()));
@@ -178,7 +180,8 @@ public final class ExternalItems {
             if (json.has("mark")) {
                 restored.mark = LedgerMark.fromJson(json.object("mark", "the ledger's mark"));
             }
-            for (Obligation obligation : json.list("obligations", OBLIGATIONS_MAX + REVISIONS_MAX, Obligation::fromJson)) {
+            for (Obligation obligation :
+                    json.list("obligations", OBLIGATIONS_MAX + REVISIONS_MAX, Obligation::fromJson)) {
                 restored.obligations.put(obligation.claim().auctionId(), obligation);
             }
         }

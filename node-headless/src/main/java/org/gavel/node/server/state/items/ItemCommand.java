@@ -95,8 +95,8 @@ public sealed interface ItemCommand extends RingCommand {
     }
 
     /**
-     * Queues the results that the ledger has changed. It has no names, because it may follow an erasure that its manager
-     * had not applied yet.
+     * Queues the results that the ledger has changed. It has no names, because it may follow an erasure that its
+     * manager had not applied yet.
      *
      * @param after the revision of the mark with which the manager has compared the ledger
      * @param changed the auctions with another buyer or price, or that have got or lost their result
@@ -106,7 +106,16 @@ public sealed interface ItemCommand extends RingCommand {
             implements ItemCommand {
         @Override
         public void addTo(JsonObject json) {
-            Json.add(json, "after", after, "mark", mark.toJson(), "changed", toJson(changed), "renamed", toJson(renamed));
+            Json.add(
+                    json,
+                    "after",
+                    after,
+                    "mark",
+                    mark.toJson(),
+                    "changed",
+                    toJson(changed),
+                    "renamed",
+                    toJson(renamed));
         }
 
         private static JsonArray toJson(List<ItemClaim> claims) {

@@ -97,7 +97,9 @@ public final class ItemState {
             return RingOutcome.rejected(command.type(), "this cluster keeps its items in a database");
         }
         try {
-            answers.putResult(command.requestId(), new ItemRules(stock, command.seller()).apply(command.change(), command.owner()));
+            answers.putResult(
+                    command.requestId(),
+                    new ItemRules(stock, command.seller()).apply(command.change(), command.owner()));
             return RingOutcome.accepted(command.type());
         } catch (IllegalArgumentException e) {
             return RingOutcome.rejected(command.type(), e.getMessage());
