@@ -33,6 +33,7 @@ final class HistoryReader {
     /** The operations of one auction as they come in. */
     private static final class Draft {
         private Terms terms;
+        private boolean isReserveHidden;
         private SaleRules sale;
         private final List<Operation> operations = new ArrayList<>();
     }
@@ -143,10 +144,16 @@ final class HistoryReader {
         Draft draft = draft(event.auction());
         Terms terms = Terms.of(event.value());
         SaleRules sale = SaleRules.of(event.value());
-        if (draft.terms != null && !(draft.terms.equals(terms) && Objects.equals(draft.sale, sale))) {
+        boolean isHidden = event.value().flagOr(Terms.RESERVE_HIDDEN, false) && terms.reserveCents() == null;
+        boolean agrees = draft.terms == null
+            || (isHidden || draft.isReserveHidden ? draft.terms.withoutReserve().equals(terms.withoutReserve()) : draft.terms.equals(terms));
+        if (draft.terms != null && !(agrees && Objects.equals(draft.sale, sale))) {
             throw new MalformedException("the terms of " + event.auction() + " differ from those on an earlier line");
         }
-        draft.terms = terms;
+        if (draft.terms == null || !isHidden) {
+            draft.terms = terms;
+            draft.isReserveHidden = isHidden;
+        }
         draft.sale = sale;
     }
 
@@ -202,6 +209,13 @@ final class HistoryReader {
             new Operation(called.process(), called.op(), called.client(), called.amountCents(), answer, called.line(), returnedAt, sale));
     }
 
+    /** Plain bids, and a sale to the highest of them, are right or wrong whatever the reserve is. */
+    private static boolean dependsOnReserve(Operation operation) {
+        Answer answer = operation.answer();
+        boolean isUnsold = operation.op() == Op.RESULT && answer != null && !answer.sold() && !answer.cancelled();
+        return isUnsold || operation.op() == Op.MAXIMUM || operation.op() == Op.BUY_NOW;
+    }
+
     private Draft draft(String auction) {
         return drafts.computeIfAbsent(auction, a -> new Draft());
     }
@@ -215,7 +229,8 @@ final class HistoryReader {
                 histories.addAll(new SaleObjects(auction, draft.sale, draft.operations, lotsOf(auction), notes).histories());
             } else if (!isSale(AuctionHistory.saleOf(auction))) {
                 boolean clerks = draft.operations.stream().anyMatch(o -> o.op().isClerks());
-                histories.add(new AuctionHistory(auction, clerks ? null : draft.terms, List.copyOf(draft.operations), notes));
+                boolean lacksReserve = draft.isReserveHidden && draft.operations.stream().anyMatch(HistoryReader::dependsOnReserve);
+                histories.add(new AuctionHistory(auction, clerks || lacksReserve ? null : draft.terms, List.copyOf(draft.operations), notes));
             }
         });
         return histories;

@@ -48,7 +48,6 @@ public final class HistoryRecorder implements Closeable {
     private final String name;
     private final boolean flushesLines;
     private final PriorityQueue<Integer> freeProcesses = new PriorityQueue<>();
-    private static final JsonObject SECRET_TERMS = new JsonObject();
     private final Map<String, JsonObject> auctionsWithTerms = new HashMap<>();
     private final Set<String> amendedLots = new HashSet<>();
     private int processes;
@@ -86,21 +85,16 @@ public final class HistoryRecorder implements Closeable {
         terms(saleId, rules.toJson());
     }
 
-    /** Only the seller knows a reserve, and terms without it would make right answers look wrong, so none are written. */
-    private synchronized void noteSecretTerms(String auction) {
-        if (auctionsWithTerms.size() < AUCTIONS_MAX) {
-            auctionsWithTerms.putIfAbsent(auction, SECRET_TERMS);
-        }
-    }
-
     private synchronized void terms(String auction, JsonObject terms) {
-        auctionsWithTerms.remove(auction, SECRET_TERMS);
+        if (terms.has("reserveCents") && knows(auction) && auctionsWithTerms.get(auction).has(Terms.RESERVE_HIDDEN)) {
+            auctionsWithTerms.remove(auction);
+        }
         if (auctionsWithTerms.size() < AUCTIONS_MAX && auctionsWithTerms.putIfAbsent(auction, terms) == null) {
             write("", Type.TERMS, null, auction, Uid.NOBODY, terms);
         }
     }
 
-    /** True if this recorder has written the auction's terms, or knows that they are secret. */
+    /** True if this recorder has written the auction's terms. */
     synchronized boolean knows(String auction) {
         return auctionsWithTerms.containsKey(auction);
     }
@@ -272,12 +266,10 @@ public final class HistoryRecorder implements Closeable {
                 terms(auction, SaleRules.of(Item.fromJson(prices).sale()));
                 return;
             }
-            if (snapshot.text(SecretAmounts.RESERVE_MET, null) != null && !prices.has("reserveCents")) {
-                noteSecretTerms(auction);
-                return;
-            }
-            terms(auction, new Terms(prices.number("startPriceCents"), prices.number("incrementCents"), prices.numberOr("reserveCents", null),
-                uid(snapshot.text("seller", "")), prices.numberOr("buyNowCents", null)));
+            Terms known = new Terms(prices.number("startPriceCents"), prices.number("incrementCents"), prices.numberOr("reserveCents", null),
+                uid(snapshot.text("seller", "")), prices.numberOr("buyNowCents", null));
+            boolean isHidden = known.reserveCents() == null && snapshot.text(SecretAmounts.RESERVE_MET, null) != null;
+            terms(auction, Json.add(known.toJson(), Terms.RESERVE_HIDDEN, isHidden ? true : null));
         } catch (MalformedException e) {
             synchronized (this) {
                 failure = new IOException("cannot read a snapshot: " + e.getMessage(), e);

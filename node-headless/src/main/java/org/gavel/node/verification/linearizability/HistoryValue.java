@@ -55,6 +55,7 @@ record HistoryValue(JsonFields in, ClientIds parties) {
             "incrementCents",
             "reserve",
             "reserveCents",
+            Terms.RESERVE_HIDDEN,
             "buyNow",
             "buyNowCents",
             "by",

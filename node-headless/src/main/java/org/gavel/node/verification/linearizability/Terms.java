@@ -16,6 +16,9 @@ import org.gavel.protocol.wire.MalformedException;
  * @param buyNowCents     the buy-now price, or null for none
  */
 public record Terms(long startPriceCents, long incrementCents, Long reserveCents, Uid seller, Long buyNowCents) {
+    /** The field by which a bidder's history says that there is a reserve, whose amount only the seller knows. */
+    static final String RESERVE_HIDDEN = "reserveHidden";
+
     /** Creates terms without a buy-now price. */
     public Terms(long startPriceCents, long incrementCents, Long reserveCents, Uid seller) {
         this(startPriceCents, incrementCents, reserveCents, seller, null);
@@ -24,6 +27,10 @@ public record Terms(long startPriceCents, long incrementCents, Long reserveCents
     /** Of an auction whose reserve and seller are not known. */
     public static Terms of(long startPriceCents, long incrementCents) {
         return new Terms(startPriceCents, incrementCents, null, Uid.NOBODY);
+    }
+
+    Terms withoutReserve() {
+        return new Terms(startPriceCents, incrementCents, null, seller, buyNowCents);
     }
 
     ReferencePrices prices() {

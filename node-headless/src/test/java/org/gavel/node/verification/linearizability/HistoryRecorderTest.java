@@ -95,6 +95,19 @@ class HistoryRecorderTest {
     }
 
     @Test
+    void shouldNeedAHiddenReserveOnlyForWhatDependsOnIt() throws IOException, HistoryFormatException {
+        String hidden = "{\"type\":\"terms\",\"auction\":\"lamp-1\",\"startPrice\":40,\"reserveHidden\":true}\n";
+        String known = "{\"type\":\"terms\",\"auction\":\"lamp-1\",\"startPrice\":40,\"reserve\":90}\n";
+        recorder.bid("lamp-1", MIKA, 4_000, () -> CompletableFuture.completedFuture(accepted(9, 4_000)));
+        assertThat(read(hidden + out).get(0).terms()).isEqualTo(Terms.of(4_000, 1));
+
+        recorder.record(Op.MAXIMUM, "lamp-1", MIKA, 10_000, () -> false, CompletableFuture<BidResult>::new);
+        assertThat(read(hidden + out).get(0).terms()).isNull();
+        assertThat(read(hidden + known + out).get(0).terms().reserveCents()).isEqualTo(9_000);
+        assertThat(read(known + hidden + out).get(0).terms().reserveCents()).isEqualTo(9_000);
+    }
+
+    @Test
     void shouldReadBackWhatItWrote() throws IOException, HistoryFormatException {
         recorder.terms("lamp-1", RandomHistory.TERMS);
         recorder.terms("lamp-1", RandomHistory.TERMS);
