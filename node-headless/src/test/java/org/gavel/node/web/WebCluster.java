@@ -93,7 +93,7 @@ public final class WebCluster implements AutoCloseable {
                 name,
                 node.name,
                 null,
-                null,
+                new NodeConfig.Items(null, false),
                 null,
                 new NodeConfig.Network(bind, port, 0, List.of(), admission()),
                 new NodeConfig.Storage(null, 1, true, false, Map.of()),
