@@ -393,13 +393,13 @@ public final class FakeEvent implements EventAccess, FeedSource {
     @Override
     public SavedBackup saveBackup(String name, Path file) throws InterruptedException {
         started("back up " + name + " in " + file.getFileName());
-        return new SavedBackup(file, 2, 0, List.of());
+        return new SavedBackup(file, 2, 0, List.of(), false);
     }
 
     @Override
     public SavedBackup saveOldCopy(String name, Path file) throws InterruptedException {
         started("save the old copy of " + name);
-        return new SavedBackup(file, 2, 0, List.of("This is the old copy."));
+        return new SavedBackup(file, 2, 0, List.of("This is the old copy."), true);
     }
 
     @Override

@@ -184,6 +184,7 @@ public final class BackupSaver {
     }
 
     private SavedBackup write(Path file, Function<String, Optional<StoredPicture>> source) {
+        boolean incomplete = !warnings.isEmpty();
         try {
             AtomicFile.writeDocument(file, out -> {
                 writeTo(out, source);
@@ -201,7 +202,7 @@ public final class BackupSaver {
         } catch (IOException e) {
             throw unwritable(file, e);
         }
-        return new SavedBackup(file, pictures, pictureIds.size() - pictures, List.copyOf(warnings));
+        return new SavedBackup(file, pictures, pictureIds.size() - pictures, List.copyOf(warnings), incomplete);
     }
 
     /** A backup with a warning may be incomplete, so it never takes the place of another. */

@@ -293,7 +293,7 @@ class BackupFileTest {
         List<String> gaps = List.of("The cluster is read-only.");
 
         assertThat(BackupSaver.saveOwnCopy(store(fixture(), WORDS), file, gaps))
-                .isEqualTo(new SavedBackup(file, 1, 0, gaps));
+                .isEqualTo(new SavedBackup(file, 1, 0, gaps, true));
 
         Files.setLastModifiedTime(file, FileTime.from(Instant.EPOCH));
         try (BackupReader backup = BackupReader.open(file)) {

@@ -70,6 +70,9 @@ class SharedHomeIT {
             succeed(1, "event backup Fair " + home.resolve("fair.gavel"));
             succeed(2, "event delete Fair --yes");
             assertThat(succeed(1, "event list")).contains("running");
+            ProcessCluster.Ended alone = run(1, "event backup Fair --json " + home.resolve("alone.gavel"));
+            assertThat(alone.exitCode()).as(alone.err()).isEqualTo(5);
+            assertThat(alone.out()).contains("\"incomplete\":true");
 
             succeed(1, "event stop Fair");
             assertRestoredInABreak(words);

@@ -167,7 +167,7 @@ public enum ReasonCode {
     NOT_PAUSED("not-paused", "the sale is not paused"),
     SILENT_SALES_ONLY("silent-sales-only", "only a silent sale has a closing time"),
     CLOSING_TIME_PASSED("closing-time-passed", "the closing time has passed; set a later one, as in: closes 21:30"),
-    CLOSING_TIME_TOO_LATE("closing-time-too-late", "a sale must close within 30 days of being prepared"),
+    CLOSING_TIME_TOO_LATE("closing-time-too-late", "a sale must close within 30 days"),
     BIDDING_HAS_BEGUN(
             "bidding-has-begun",
             "the {0} can be changed only before the first bid; cancel the sale and start it again if it is wrong"),

@@ -161,7 +161,9 @@ final class SaleClock {
         if (leftMs <= 0) {
             return Optional.of(ReasonCode.CLOSING_TIME_PASSED.with());
         }
-        return leftMs > Math.min(AuctionTerms.DURATION_MS_MAX, lastsUntilMs - timeMs) ? Optional.of(ReasonCode.CLOSING_TIME_TOO_LATE.with()) : Optional.empty();
+        return leftMs > Math.min(AuctionTerms.DURATION_MS_MAX, lastsUntilMs - timeMs)
+                ? Optional.of(ReasonCode.CLOSING_TIME_TOO_LATE.with())
+                : Optional.empty();
     }
 
     CommandResult moveEnd(String number, long byMs, long timeMs) {

@@ -137,7 +137,10 @@ final class ItemEditorModel {
             case TITLE, DESCRIPTION -> "";
             case START_PRICE -> empty ? "The lowest first bid" : "Bids start at " + shown().format(cents(field));
             case INCREMENT -> "Minimum raise of " + shown().format(incrementCents());
-            case RESERVE -> empty ? "No reserve" : "Not sold below " + shown().format(cents(field));
+            case RESERVE ->
+                empty
+                        ? original != null && original.isReserveHidden() ? "Its hidden reserve stays" : "No reserve"
+                        : "Not sold below " + shown().format(cents(field));
             case BUY_NOW -> empty ? "No buy-now price" : "Sold at once for " + shown().format(cents(field));
         };
     }

@@ -1,6 +1,7 @@
 package org.gavel.node.cli.event;
 
 import java.nio.file.Path;
+import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.event.BackupSaver;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.Events;
@@ -35,10 +36,15 @@ final class BackupCommand extends SavedEventCommand {
                         "missingPictures",
                         backup.missingPictures(),
                         "warnings",
-                        Json.array(backup.warnings(), warning -> warning)),
+                        Json.array(backup.warnings(), warning -> warning),
+                        "incomplete",
+                        backup.incomplete() ? true : null),
                 backup.sentence(),
                 "Only the event's passphrase opens it, so keep a copy of " + SystemText.name(folder.passphraseFile())
                         + " elsewhere.");
         backup.warnings().stream().map(PlainText::line).forEach(context.lines()::err);
+        if (backup.incomplete() && !oldCopy) {
+            exitCode = ExitCode.INCOMPLETE;
+        }
     }
 }

@@ -31,6 +31,8 @@ abstract class EventCommand implements Callable<Integer> {
     @Option(names = "--json", description = "print one JSON object per line (see docs/reference/json.md)")
     boolean json;
 
+    int exitCode = ExitCode.DONE;
+
     @Override
     public final Integer call() throws InterruptedException {
         run(new Events(
@@ -39,7 +41,7 @@ abstract class EventCommand implements Callable<Integer> {
                 Computer.Platform.current(),
                 SystemText.home(),
                 context.lines()::err));
-        return ExitCode.DONE;
+        return exitCode;
     }
 
     abstract void run(Events events) throws InterruptedException;

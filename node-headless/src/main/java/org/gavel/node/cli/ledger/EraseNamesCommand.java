@@ -10,6 +10,7 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.event.EventSentences;
+import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.Erasure;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.identity.NodeRef;
@@ -28,7 +29,7 @@ import picocli.CommandLine.Option;
         description = {
             "Removes the names and contact details of guests from every node's disk, and says what remains.",
             "Paddles and amounts stay, and all phones are signed out. This cannot be undone, so save the results first.",
-            "It exits with 5 if a node or a computer may still have the names."
+            "It exits with 5 if a node, a computer or the database may still have the names."
         },
         footer = {"", "Example:", "  gavel-node results --save results.csv", "  gavel-node erase-names"})
 public final class EraseNamesCommand extends ClientCommand {
@@ -39,7 +40,6 @@ public final class EraseNamesCommand extends ClientCommand {
             "paddles, bidder IDs, amounts and times",
             "the lots with their donors' names, and the texts of extra charges",
             "the names of operators and nodes",
-            "the winners' names in the PostgreSQL table gavel_results, if the cluster uses a database",
             "backups, other versions of a restored event, console logs, recordings, guest lists, and saved results, bills and cards",
             "whatever is stored on each bidder's and clerk's own computer",
             "deleted data that a recovery tool may find on a disk that is not encrypted");
@@ -65,8 +65,15 @@ public final class EraseNamesCommand extends ClientCommand {
         EventProfile event = await(house.currentWebDirectory()).event();
         Erasure erasure = await(house.eraseNames());
         StrayCopies computers = StrayCopies.after(erasure, event);
-        boolean isComplete = erasure.isComplete() && computers.names().isEmpty();
+        CatalogueStatus database = await(house.status()).catalogue();
+        boolean databaseWaits = database != null && database.waitingResults() > 0;
+        boolean isComplete = erasure.isComplete() && computers.names().isEmpty() && !databaseWaits;
         report(erasure, computers, isComplete);
+        if (databaseWaits) {
+            context.lines()
+                    .err("gavel_results still has winners' names, until 'status' shows no waiting results"
+                            + (database.isAvailable() ? "" : ": " + PlainText.line(database.problem())));
+        }
         return isComplete ? ExitCode.DONE : ExitCode.INCOMPLETE;
     }
 
@@ -111,7 +118,8 @@ public final class EraseNamesCommand extends ClientCommand {
         }
         if (!departed.isEmpty()) {
             out(PlainText.line("Left the cluster with the names: " + String.join(", ", departed)
-                    + ". Start each of these nodes and run this command again, or delete its data folder."));
+                    + ". Start each of these nodes and run this command again, or delete its data folder. Gavel cannot see a"
+                    + " deletion, and keeps listing that node."));
         }
         EventSentences.of(computers).forEach(paragraph -> out(PlainText.line(paragraph)));
         out("What remains:");

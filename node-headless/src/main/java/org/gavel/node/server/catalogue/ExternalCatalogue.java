@@ -208,7 +208,7 @@ public final class ExternalCatalogue implements Catalogue {
         return Optional.of(new CatalogueStatus(
                 location,
                 problem(),
-                state().waitingResults(),
+                Math.max(state().waitingResults(), ledger.awaitsErasure() ? 1 : 0),
                 health.firstInvalid().isEmpty() ? List.of() : List.of(health.firstInvalid()),
                 health.invalidRows(),
                 database.isReached() && database.problem().isEmpty() ? 0 : database.sinceMs(),

@@ -49,12 +49,17 @@ final class LedgerFollower {
         return ring.state().items().external().mark();
     }
 
+    /** Returns true until the results that an erasure of names changes have been queued. */
+    boolean awaitsErasure() {
+        return !ring.state().erasure().equals(mark().erasure());
+    }
+
     /** Proposes a new mark if the ledger has moved on, or the names were erased. */
     void follow() {
         LedgerMark mark = mark();
         String erasure = ring.state().erasure();
         int entries = lastRelevantEntry();
-        boolean isErased = !erasure.equals(mark.erasure());
+        boolean isErased = awaitsErasure();
         if (!isErased && entries <= mark.entries() || proposedAfter == mark.revision()) {
             return;
         }

@@ -9,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import org.gavel.node.cli.Program;
+import org.gavel.node.cli.SimulatedHouse;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedDatabase;
 import org.gavel.node.verification.simulation.SimulatedDatabase.Fate;
@@ -144,6 +146,22 @@ class CorrectedResultsTest {
         database.setDown(false);
         assertThat(table()).containsExactly("vase-1 Berta 2000");
         assertThat(status().waitingResults()).isZero();
+    }
+
+    @Test
+    void shouldNotCallTheNamesErasedWhileTheDatabaseHasThem() {
+        start(1);
+        sell("vase", "Berta", 25_00);
+        Program program = new Program();
+        program.opener = new SimulatedHouse(world)::open;
+
+        database.setDown(true);
+        assertThat(program.run("erase-names", "--yes")).isEqualTo(5);
+        assertThat(program.err).anyMatch(line -> line.contains("gavel_results"));
+
+        database.setDown(false);
+        assertThat(table()).singleElement().asString().doesNotContain("Berta");
+        assertThat(program.run("erase-names", "--yes")).as("%s", program.err).isZero();
     }
 
     @Test

@@ -47,7 +47,9 @@ record JournalHeader(int format, long store, int checksum) {
      *       single auctions
      *   <li>Whether a correction is a second chance, lots with an incomplete count of bids, and the refusal code
      *       {@code limit_reached}
-     *   <li>Revoked tokens of phones, and single auctions that are paused
+     *   <li>Revoked tokens of phones, the break of a single auction, sales that last for years, the seller of an item,
+     *       the nodes that have left with the ring's data, revisions of a database's results, and the fact
+     *       {@code items}
      * </ol>
      */
     static final int FORMAT = 21;
