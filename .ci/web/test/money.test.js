@@ -10,8 +10,22 @@ test.beforeEach(() => speak("en"));
 const table = "../../../shared-protocol/src/test/resources/org/gavel/protocol/text/amounts.json";
 const examples = JSON.parse(readFileSync(new URL(table, import.meta.url), "utf8"));
 
+/** @param {string} currency */
+function sale(currency) {
+  const spellings = new Map(examples.spellings).get(currency)?.split(" ") ?? [];
+  return { currency, spellings };
+}
+
+test("three decimals are not taken for thousands", () => {
+  for (const [currency, text] of examples.thousandths)
+    assert.match(shown(parseMoney(text, { ...sale(currency), thousandths: true }).error), /Type 12/);
+});
+
 test("amounts are read as people type them", () => {
-  for (const [text, cents] of examples.read) assert.deepEqual(parseMoney(text), { cents }, text);
+  for (const [text, cents] of examples.read) {
+    const style = /fr/i.test(text) ? sale("CHF") : sale("€");
+    assert.deepEqual(parseMoney(text, style), { cents }, text);
+  }
 });
 
 test("three digits after a point are refused, with both readings", () => {
@@ -19,22 +33,22 @@ test("three digits after a point are refused, with both readings", () => {
 });
 
 test("text that may mean another amount is refused", () => {
-  for (const text of examples.refused) assert.ok(parseMoney(text).error, text);
+  for (const text of examples.refused) assert.ok(parseMoney(text).error && parseMoney(text, sale("€")).error, text);
 });
 
 test("any name of the sale's currency is read, and another currency is refused", () => {
   for (const [currency, text] of examples.sameCurrency)
-    assert.deepEqual(parseMoney(text, currency), { cents: 500 }, text);
+    assert.deepEqual(parseMoney(text, sale(currency)), { cents: 500 }, text);
   for (const [currency, text] of examples.otherCurrency)
     assert.equal(
-      shown(parseMoney(text, currency).error ?? ""),
+      shown(parseMoney(text, sale(currency)).error ?? ""),
       `Type the amount in the sale’s currency (${currency}).`,
     );
 });
 
 test("amounts that the terminal shows are read to the cent", () => {
   for (const [currency, cents, text] of examples.displayed)
-    assert.deepEqual(parseMoney(text, currency), { cents }, text);
+    assert.deepEqual(parseMoney(text, sale(currency)), { cents }, text);
 });
 
 test("only the event's own mark for thousands is beyond doubt", () => {

@@ -208,9 +208,9 @@ public final class GavelNode {
             context.lines().err(failure.getMessage());
             return EventCommands.exitCode(ofEvent);
         }
-        if (failure instanceof LedgerException) {
+        if (failure instanceof LedgerException refusal) {
             context.lines().err(PlainText.line(failure.getMessage()));
-            return ExitCode.REFUSED;
+            return refusal.kind() == LedgerException.Kind.WRONG_CURRENCY ? ExitCode.USAGE : ExitCode.REFUSED;
         }
         if (failure instanceof ClientException || failure instanceof CliException || failure instanceof IdentityException
                 || failure instanceof NodeFailedException) {

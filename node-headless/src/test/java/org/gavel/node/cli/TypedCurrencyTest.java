@@ -158,8 +158,43 @@ class TypedCurrencyTest {
 
     @Test
     void shouldTakeAnyCurrencyWhereNoneIsNamed() {
+        desk.run("start lamp --start-price 8 --house");
+
+        assertThat(desk.run(ExitCode.USAGE, "bid lamp-1 9 million")).contains("not a currency");
+        assertThat(desk.run("bid lamp-1 $9")).contains("9.00");
+    }
+
+    @Test
+    void shouldGiveAnAuctionTheCurrencyOfItsStartPrice() {
         desk.run("start lamp --start-price £8 --house");
 
-        assertThat(desk.run("bid lamp-1 $9")).contains("9.00");
+        assertThat(desk.run(ExitCode.USAGE, "bid lamp-1 $9")).contains("is not in £");
+    }
+
+    @Test
+    void shouldGiveTheClustersCurrencyToWhateverNamesNone() {
+        desk.run("event set --currency ₺");
+        desk.run("guests 4 Deniz");
+        desk.run("charge 4 5 Tea");
+        desk.run("sell @lots.csv --way live --name fair");
+        List.of("4 50 lira", "sold").forEach(line -> desk.run("clerk fair-1 " + line));
+        desk.run("charge 4 7 TL Cake");
+        desk.run("charge 4 1 Water --currency TRY");
+
+        assertThat(desk.run("checkout 4 --json").lines())
+                .singleElement()
+                .asString()
+                .contains("\"currency\":\"₺\"", "\"owedCents\":6300");
+        assertThat(desk.run("charge 4 $2 Postcard --currency USD")).contains("2.00 USD");
+    }
+
+    @Test
+    void shouldNotAuctionAnItemInTheClustersCurrencyIfItWasEnteredInAnother() {
+        desk.run("item add Mug --id mug --start-price $5");
+        desk.run("event set --currency EUR");
+
+        assertThat(desk.run(ExitCode.USAGE, "start mug")).contains("item edit");
+        desk.run("item edit mug --start-price €4");
+        desk.run("start mug");
     }
 }

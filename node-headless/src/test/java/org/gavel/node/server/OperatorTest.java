@@ -166,7 +166,7 @@ class OperatorTest {
 
     private String prepareSale(SimulatedClient organiser) {
         SaleTerms terms = new SaleTerms(SaleWay.SILENT, 600_000, 0, 0, 0, "", Steps.USUAL);
-        String saleId = answer(organiser.client().startSale(new SaleRequest("fair", "Fair", terms, 3_600_000)))
+        String saleId = answer(organiser.client().startSale(new SaleRequest("fair", "Fair", terms, 3_600_000, "")))
                 .auctionId();
         answer(organiser.client().say(saleId, SaleWord.lots(List.of(new SaleLot("1", "Jam", "", 2_00, 0, 0, "", "")))));
         return saleId;

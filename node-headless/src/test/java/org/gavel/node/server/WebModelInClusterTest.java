@@ -282,7 +282,7 @@ class WebModelInClusterTest {
     @Test
     void shouldSayWhatBecameOfABidWithoutPlacingIt() {
         beginSale(1);
-        GuestOffer inquiry = new GuestOffer(BidKind.BID, 10_00, 1, true);
+        GuestOffer inquiry = new GuestOffer(BidKind.BID, 10_00, 1, true, "");
         assertRefused(GuestRefusal.Kind.UNKNOWN_BID, web.bid(anna, SALE, "1", inquiry, "a"));
         assertThat(evening.bid(web, anna, "1", 10_00, "a").repeated()).isFalse();
 

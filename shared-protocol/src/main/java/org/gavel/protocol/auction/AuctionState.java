@@ -100,6 +100,10 @@ public final class AuctionState {
         AuctionCommand command;
         try {
             command = AuctionCommand.parse(bytes, start);
+            Optional<Reason> wrongCurrency = NamedCurrency.rejection(bytes, start);
+            if (wrongCurrency.isPresent()) {
+                return outcome(command.type(), Result.REJECTED, client, command.kind() == EntryKind.BID ? command.amountCents() : 0, wrongCurrency.get());
+            }
         } catch (MalformedException e) {
             return outcome("unknown", Result.REJECTED, client, 0, ReasonCode.MALFORMED_COMMAND.with());
         }

@@ -74,6 +74,11 @@ public record Item(String id, String title, String description, long startPriceC
         return SaleTerms.isCurrency(currencyOrEmpty()) ? Optional.empty() : Optional.of("the currency must be a symbol or a short code, such as EUR");
     }
 
+    /** Returns this item in a currency, or as it is if that is empty. */
+    public Item in(String other) {
+        return other.isEmpty() ? this : new Item(id, title, description, startPriceCents, incrementCents, reserveCents, sale, buyNowCents, other);
+    }
+
     public String currencyOrEmpty() {
         return currency == null ? "" : currency;
     }

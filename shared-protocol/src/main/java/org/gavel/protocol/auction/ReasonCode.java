@@ -172,6 +172,7 @@ public enum ReasonCode {
             "bidding-has-begun",
             "the {0} can be changed only before the first bid; cancel the sale and start it again if it is wrong"),
     INVALID_TITLE("invalid-title", "a title is one line of 1 to {0} characters"),
+    WRONG_CURRENCY("wrong-currency", "{0}"),
     INVALID_CURRENCY("invalid-currency", "the currency must be a symbol or a short code, such as EUR"),
 
     // Announcements and results

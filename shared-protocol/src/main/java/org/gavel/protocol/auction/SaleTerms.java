@@ -49,7 +49,7 @@ public record SaleTerms(
         return currency.length() <= CURRENCY_CHARS_MAX && currency.chars().noneMatch(Character::isISOControl);
     }
 
-    SaleTerms withCurrency(String other) {
+    public SaleTerms withCurrency(String other) {
         return new SaleTerms(way, eachMs, staggerMs, softCloseMs, premiumPermille, other, steps);
     }
 

@@ -20,6 +20,7 @@ import org.gavel.protocol.wire.MalformedException;
  * @param count how many a {@code buy-now} buys of a lot with a fixed price; otherwise 1
  * @param atMs the closing time that {@code closes} sets, in ms since 1970; otherwise 0
  * @param sentAtMs the sender's clock in ms since 1970, which the client adds to {@code begin} and {@code closes}
+ * @param namedCurrency the currency that stood beside the amount or the lots' prices, or an empty string
  */
 public record SaleWord(
         String type,
@@ -31,7 +32,8 @@ public record SaleWord(
         long byMs,
         int count,
         long atMs,
-        long sentAtMs) {
+        long sentAtMs,
+        String namedCurrency) {
     /** The maximum number of lots in a sale. A long evening sells about 800. */
     public static final int LOTS_MAX = 1_000;
     /**
@@ -56,7 +58,7 @@ public record SaleWord(
 
     /** Creates a command that has no count and no time of day. */
     public SaleWord(String type, String lot, int paddle, long amountCents, String text, List<SaleLot> lots, long byMs) {
-        this(type, lot, paddle, amountCents, text, lots, byMs, 1, 0, 0);
+        this(type, lot, paddle, amountCents, text, lots, byMs, 1, 0, 0, "");
     }
 
     /** Creates a command that moves no end. */
@@ -167,7 +169,7 @@ public record SaleWord(
      * @param atMs in ms since 1970
      */
     public static SaleWord closes(long atMs) {
-        return new SaleWord(SaleAction.CLOSES.word(), "", 0, 0, "", List.of(), 0, 1, atMs, 0);
+        return new SaleWord(SaleAction.CLOSES.word(), "", 0, 0, "", List.of(), 0, 1, atMs, 0, "");
     }
 
     /** Changes the sale's title, which is possible until its first bid or purchase. */
@@ -302,24 +304,32 @@ public record SaleWord(
     /** Returns this bid with a short note, which is kept in its log entry. Null or an empty string means no note. */
     public SaleWord withNote(String note) {
         return new SaleWord(
-                type, lot, paddle, amountCents, note == null ? "" : note, lots, byMs, count, atMs, sentAtMs);
+                type, lot, paddle, amountCents, note == null ? "" : note, lots, byMs, count, atMs, sentAtMs, namedCurrency);
+    }
+
+    /**
+     * Returns this command with the currency in which its amount or its lots' prices were given. The auctioneer rejects
+     * it unless that is a spelling of the auction's currency.
+     */
+    public SaleWord in(String currency) {
+        return new SaleWord(type, lot, paddle, amountCents, text, lots, byMs, count, atMs, sentAtMs, currency);
     }
 
     /** Returns this command for another lot. */
     public SaleWord withLot(String number) {
-        return new SaleWord(type, number, paddle, amountCents, text, lots, byMs, count, atMs, sentAtMs);
+        return new SaleWord(type, number, paddle, amountCents, text, lots, byMs, count, atMs, sentAtMs, namedCurrency);
     }
 
     /** Returns this {@link #buyNow} for several of a lot with a fixed price. It buys all of them or none. */
     public SaleWord times(int otherCount) {
-        return new SaleWord(type, lot, paddle, amountCents, text, lots, byMs, otherCount, atMs, sentAtMs);
+        return new SaleWord(type, lot, paddle, amountCents, text, lots, byMs, otherCount, atMs, sentAtMs, namedCurrency);
     }
 
     /** Returns this command with the sender's clock, if it is one that needs it. */
     public SaleWord sentAt(long wallClockMs) {
         boolean needsClock = action() == SaleAction.BEGIN || action() == SaleAction.CLOSES;
         return needsClock
-                ? new SaleWord(type, lot, paddle, amountCents, text, lots, byMs, count, atMs, wallClockMs)
+                ? new SaleWord(type, lot, paddle, amountCents, text, lots, byMs, count, atMs, wallClockMs, namedCurrency)
                 : this;
     }
 
@@ -335,6 +345,10 @@ public record SaleWord(
 
     /** Returns the command with its sender's name if it is a clerk's, because a clerk need not have joined. */
     public byte[] toBytesSignedBy(String sender) {
+        return NamedCurrency.add(namedCurrency, body(sender));
+    }
+
+    private byte[] body(String sender) {
         String name = isClerks() && sender != null && !sender.isBlank() ? Participant.shortened(sender) : null;
         if (bidKind() != null) { // The fields are written in the form that the fast parser accepts.
             FlatJsonWriter bid =
@@ -379,7 +393,8 @@ public record SaleWord(
                 in.numberOr("byMs", 0L),
                 countIn(in),
                 Math.max(0, in.numberOr("atMs", 0L)),
-                Math.max(0, in.numberOr("sentAtMs", 0L)));
+                Math.max(0, in.numberOr("sentAtMs", 0L)),
+                "");
     }
 
     /** Reads a count. One that is out of range stays so. */

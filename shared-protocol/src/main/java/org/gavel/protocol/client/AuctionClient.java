@@ -158,7 +158,7 @@ public final class AuctionClient {
 
     /** Starts a sale of many lots, which has none yet: {@link SaleWord#lots} brings them, {@link SaleWord#begin} opens it. */
     public CompletableFuture<StartResult> startSale(SaleRequest request) {
-        JsonObject argument = GSON.toJsonTree(new StartRequest(request.name(), request.durationMs(), context.settings().name(), null, null, false)).getAsJsonObject();
+        JsonObject argument = GSON.toJsonTree(new StartRequest(request.name(), request.durationMs(), context.settings().name(), null, null, false, request.listedCurrency())).getAsJsonObject();
         argument.add("sale", Item.ofSale(request.name(), request.title(), request.terms()).toJson());
         return name.afterClaim(() -> asClerk(() -> start(argument)));
     }

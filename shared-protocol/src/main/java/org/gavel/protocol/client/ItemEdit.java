@@ -106,4 +106,9 @@ public record ItemEdit(
         }
         return edit;
     }
+
+    /** Returns this edit without a change of the currency. */
+    public ItemEdit withoutCurrency() {
+        return new ItemEdit(title, description, startPriceCents, incrementCents, reserveCents, removeReserve, buyNowCents, removeBuyNow, null);
+    }
 }

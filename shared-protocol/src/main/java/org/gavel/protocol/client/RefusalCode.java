@@ -13,5 +13,7 @@ public enum RefusalCode implements Worded {
     /** The catalogue has no item with this ID. */
     NO_SUCH_ITEM,
     /** The cluster holds as many results as it can. Further auctions need a new cluster. */
-    LIMIT_REACHED
+    LIMIT_REACHED,
+    /** An amount names another currency than the one in which it would count. */
+    WRONG_CURRENCY
 }

@@ -21,6 +21,6 @@ public final class RefusedException extends ClientException {
 
     @Override
     public int exitCode() {
-        return 4;
+        return code == RefusalCode.WRONG_CURRENCY ? 2 : 4;
     }
 }

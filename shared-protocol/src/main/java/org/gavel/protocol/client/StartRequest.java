@@ -9,13 +9,19 @@ package org.gavel.protocol.client;
  * @param startPriceCents in place of the catalogue's start price; null: as there
  * @param reserveCents    in place of the catalogue's reserve price; null: as there
  * @param houseSells      nobody in particular is the seller, so that who asks may bid as well
+ * @param currency        the currency that stood beside these prices, or null; the manager refuses one that is not the auction's
  */
-public record StartRequest(String itemId, long durationMs, String sellerName, Long startPriceCents, Long reserveCents, boolean houseSells) {
+public record StartRequest(String itemId, long durationMs, String sellerName, Long startPriceCents, Long reserveCents, boolean houseSells, String currency) {
+    /** Creates a request whose prices name no currency. */
+    public StartRequest(String itemId, long durationMs, String sellerName, Long startPriceCents, Long reserveCents, boolean houseSells) {
+        this(itemId, durationMs, sellerName, startPriceCents, reserveCents, houseSells, null);
+    }
+
     public static StartRequest of(String itemId, long durationMs) {
         return new StartRequest(itemId, durationMs, null, null, null, false);
     }
 
     StartRequest withSellerName(String name) {
-        return new StartRequest(itemId, durationMs, name, startPriceCents, reserveCents, houseSells);
+        return new StartRequest(itemId, durationMs, name, startPriceCents, reserveCents, houseSells, currency);
     }
 }

@@ -8,6 +8,11 @@ public sealed interface Change {
     /** Returns the bidders whom this change mentions. The ring gives none of their paddles to a new guest. */
     List<Bidder> bidders();
 
+    /** Returns true if an entry with the given change can be the result of recording this one. */
+    default boolean isRecordedAs(Change recorded) {
+        return equals(recorded);
+    }
+
     /**
      * Changes the buyer or the price of a sold lot. A new buyer also ends an earlier void.
      *
@@ -59,8 +64,26 @@ public sealed interface Change {
     /** One name of a {@link Naming}. */
     record NewName(Bidder bidder, String name) {}
 
-    /** Adds a line without premium to a guest's bill. */
-    record Charge(Bidder guest, String title, Amount amount) implements Change {
+    /**
+     * Adds a line without premium to a guest's bill.
+     *
+     * @param isAsked whether the amount's currency was chosen on purpose, as it is in every recorded charge. Otherwise it
+     *     only stood beside the amount, if at all, and the charge is in the cluster's currency.
+     */
+    record Charge(Bidder guest, String title, Amount amount, boolean isAsked) implements Change {
+        public Charge(Bidder guest, String title, Amount amount) {
+            this(guest, title, amount, true);
+        }
+
+        /** The manager decides on the currency and its spelling. */
+        @Override
+        public boolean isRecordedAs(Change recorded) {
+            return recorded instanceof Charge it
+                    && guest.equals(it.guest)
+                    && title.equals(it.title)
+                    && amount.cents() == it.amount.cents();
+        }
+
         @Override
         public List<Bidder> bidders() {
             return List.of(guest);

@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.gavel.protocol.ledger.LedgerException.Kind;
 import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.text.Currencies;
 import org.gavel.protocol.text.SaleTitles;
+import org.gavel.protocol.text.TypedAmount;
 import org.gavel.protocol.wire.JsonFields;
 
 /**
@@ -174,19 +176,44 @@ public final class Changes {
     /**
      * Adds a line without premium to a guest's bill.
      *
-     * @param currency the currency, or null for the only one that the event, or else the guest, uses
+     * @param currency another currency than the cluster's, or null
      */
     public Change charge(Guest guest, String title, long cents, String currency) {
-        return checked(
-                new Change.Charge(guest.reference(), title.strip(), new Amount(cents, currency(guest, currency))));
+        return charge(guest, title, new TypedAmount(cents, ""), currency);
     }
 
-    private String currency(Guest guest, String given) {
-        if (given != null) {
-            return given.strip();
+    /** Adds such a line with the currency that stood beside its amount, which must be the one in which it counts. */
+    public Change charge(Guest guest, String title, TypedAmount amount, String currency) {
+        if (currency != null) {
+            requireCurrency(amount, currency);
         }
+        Amount given = new Amount(amount.cents(), currency == null ? amount.currency() : currency.strip());
+        return checked(new Change.Charge(guest.reference(), title.strip(), given, currency != null));
+    }
+
+    /** Refuses an amount that names another currency than the one in which it would count. */
+    public static void requireCurrency(TypedAmount amount, String currency) {
+        Currencies.objection(amount.currency(), currency).ifPresent(message -> {
+            throw new LedgerException(Kind.WRONG_CURRENCY, message);
+        });
+    }
+
+    /**
+     * Returns the currency in which an amount of this guest counts if nobody has chosen one: that of the bills which it
+     * spells, or else the only one that the event or the guest uses.
+     */
+    public String currencyOf(Bidder guest, TypedAmount amount) {
+        List<Bill> bills = ledger.guest(guest).map(ledger::bills).orElse(List.of());
+        Optional<String> spelt = Stream.concat(bills.stream().map(Bill::currency), ledger.currencies().stream())
+                .filter(used -> !used.isEmpty() && Currencies.isSpelling(amount.currency(), used))
+                .findFirst();
+        String currency = spelt.orElseGet(() -> onlyCurrency(bills));
+        requireCurrency(amount, currency);
+        return currency;
+    }
+
+    private String onlyCurrency(List<Bill> bills) {
         List<String> all = ledger.currencies();
-        List<Bill> bills = ledger.bills(guest);
         if (all.size() > 1 && bills.size() == 1) {
             return bills.get(0).currency();
         }
@@ -213,7 +240,7 @@ public final class Changes {
 
     /**
      * Settles a part of a bill: records a refund if one is due in that currency, and a payment otherwise. The currency
-     * may be null, as for {@link #charge}.
+     * may be null if the event, or else the guest, uses only one.
      */
     public Change pay(Guest guest, PaymentMethod method, long cents, String currency) {
         return pay(guest, method, cents, currency, AmountNotation.TERMINAL);
@@ -221,7 +248,7 @@ public final class Changes {
 
     /** Settles a part of a bill, and writes the amount of a refusal in this notation. */
     public Change pay(Guest guest, PaymentMethod method, long cents, String currency, AmountNotation notation) {
-        String chosen = currency(guest, currency);
+        String chosen = currency == null ? onlyCurrency(ledger.bills(guest)) : currency.strip();
         long refundCents = -Amount.sum(bills(guest, chosen), Bill::balanceCents);
         Amount amount = new Amount(refundCents > 0 ? -Math.abs(cents) : cents, chosen);
         Change payment = payment(guest, method, List.of(amount));

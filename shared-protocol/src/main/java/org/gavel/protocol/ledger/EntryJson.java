@@ -75,7 +75,7 @@ public final class EntryJson {
                     Json.array(it.names(), one -> Json.object("bidder", toJson(one.bidder()), "name", one.name())));
         } else if (change instanceof Change.Charge it) {
             return Json.object(
-                    "kind", "charge", "guest", toJson(it.guest()), "title", it.title(), "amount", toJson(it.amount()));
+                    "kind", "charge", "guest", toJson(it.guest()), "title", it.title(), "amount", toJson(it.amount()), "asked", it.isAsked() ? null : false);
         } else if (change instanceof Change.Payment it) {
             return Json.object(
                     "kind",
@@ -151,7 +151,7 @@ public final class EntryJson {
                     case "naming" ->
                         new Change.Naming(
                                 some(only(json, "kind", "names").list("names", NAMES_MAX, EntryJson::newName)));
-                    case "charge" -> charge(only(json, "kind", "guest", "title", "amount"));
+                    case "charge" -> charge(only(json, "kind", "guest", "title", "amount", "asked"));
                     case "payment" -> payment(only(json, "kind", "guest", "method", "amounts", "seen"));
                     case "collection" -> collection(only(json, "kind", "guest", "lots"));
                     case "exclusion", "inclusion" ->
@@ -193,7 +193,7 @@ public final class EntryJson {
         if (amount.cents() < 0) {
             throw new MalformedException("a charge cannot be negative; reverse the wrong entry instead");
         }
-        return new Change.Charge(bidder(json, "guest"), line(json, "title", TEXT_CHARS_MAX), amount);
+        return new Change.Charge(bidder(json, "guest"), line(json, "title", TEXT_CHARS_MAX), amount, json.flagOr("asked", true));
     }
 
     private static Change payment(JsonFields json) throws MalformedException {

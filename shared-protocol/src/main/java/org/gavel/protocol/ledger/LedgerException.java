@@ -14,11 +14,12 @@ public final class LedgerException extends IllegalArgumentException {
         UNKNOWN_GUEST,
         AMBIGUOUS_GUEST,
         NOTHING_TO_DO,
+        WRONG_CURRENCY,
         INVALID;
 
         /** Returns true if the refusal rests on something that the ledger does not have. */
         public boolean isAbsence() {
-            return this != AMBIGUOUS_GUEST && this != INVALID;
+            return this != AMBIGUOUS_GUEST && this != WRONG_CURRENCY && this != INVALID;
         }
     }
 

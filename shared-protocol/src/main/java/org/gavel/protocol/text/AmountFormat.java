@@ -44,9 +44,8 @@ public record AmountFormat(Locale locale) implements AmountNotation {
     public long parse(String text, String currency) {
         String group = NumberStyle.of(locale).group();
         return AmountGrammar.parse(
-                Money.withoutCurrency(text, currency),
-                ".,".replace(group, ""),
-                () -> display(Money.AMOUNT_CENTS_MAX, currency));
+                        text, currency, ".,".replace(group, ""), () -> display(Money.AMOUNT_CENTS_MAX, currency))
+                .cents();
     }
 
     private String write(long cents, String currency, int decimalsIfWhole) {

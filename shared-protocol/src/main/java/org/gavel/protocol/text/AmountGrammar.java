@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
  *
  * <p>One or two digits after a single {@code .} or {@code ,} are decimals, because no group is that short. So
  * {@code 1.25} and {@code 125,5} are unambiguous. Three digits mean thousands in some countries and decimals in others.
- * The caller says which marks it rejects there, and any other marks thousands. A trailing separator is rejected too,
- * because the amount may have been cut off.
+ * The caller says which marks it rejects there, and any other marks thousands, unless the currency has three
+ * decimals. A trailing separator is rejected too, because the amount may have been cut off.
  */
 final class AmountGrammar {
     private static final String EXAMPLES = "write it like 125 or 125.50";
@@ -34,12 +34,12 @@ final class AmountGrammar {
     /**
      * Parses an amount.
      *
+     * @param expected the currency in which the amount counts, which is empty if there is none and null if unknown
      * @param ambiguousMarks the marks that are rejected before a single group of three digits
      * @param limit writes the largest amount
-     * @return the amount in cents
      * @throws IllegalArgumentException with a message that names the mistake and what to type
      */
-    static long parse(String text, String ambiguousMarks, Supplier<String> limit) {
+    static TypedAmount parse(String text, String expected, String ambiguousMarks, Supplier<String> limit) {
         String typed = UnicodeCharacters.plainDigits(text == null ? "" : text).strip();
         if (typed.isEmpty()) {
             throw new IllegalArgumentException("the amount is empty; " + EXAMPLES);
@@ -49,20 +49,28 @@ final class AmountGrammar {
                     UnicodeCharacters.quoted(text) + " is too long for an amount; " + EXAMPLES);
         }
         rejectSigns(text, typed);
-        String number = Currencies.without(typed);
+        AmountParts amount = AmountParts.of(typed, expected);
+        String number = amount.number();
         Matcher parts = NUMBER.matcher(number);
         if (!parts.matches() || isMarkedTwice(parts)) {
             throw new IllegalArgumentException(UnicodeCharacters.quoted(text) + mistake(number));
         }
+        String currency = amount.currency();
+        if (expected != null && !expected.isBlank()) {
+            Currencies.objection(currency, expected).ifPresent(message -> {
+                throw new IllegalArgumentException(message);
+            });
+        }
         if (parts.group("decimals") == null
                 && AMBIGUOUS.matcher(number).matches()
-                && ambiguousMarks.contains(parts.group("mark"))) {
+                && (ambiguousMarks.contains(parts.group("mark"))
+                        || Currencies.mayHaveThousandths(expected == null || expected.isBlank() ? currency : expected))) {
             throw new IllegalArgumentException(
                     UnicodeCharacters.quoted(text) + ambiguity(number, ambiguousMarks.charAt(0)));
         }
         String whole = parts.group("whole") == null ? "" : parts.group("whole").replaceAll("\\D", "");
         String decimals = parts.group("decimals") == null ? "" : parts.group("decimals");
-        return cents(text, whole + (decimals + "00").substring(0, 2), limit);
+        return new TypedAmount(cents(text, whole + (decimals + "00").substring(0, 2), limit), currency);
     }
 
     private static boolean isMarkedTwice(Matcher parts) {

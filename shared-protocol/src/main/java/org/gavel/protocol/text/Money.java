@@ -24,7 +24,7 @@ public final class Money {
      * @throws IllegalArgumentException with a message that names the mistake and what to type
      */
     public static long parse(String text) {
-        return AmountGrammar.parse(text, ".", () -> format(AMOUNT_CENTS_MAX));
+        return parse(text, "");
     }
 
     /**
@@ -32,74 +32,35 @@ public final class Money {
      * another currency is refused.
      */
     public static long parse(String text, String currency) {
-        return AmountGrammar.parse(withoutCurrency(text, currency), ".", () -> display(AMOUNT_CENTS_MAX, currency));
+        return AmountGrammar.parse(
+                        text,
+                        currency,
+                        ".",
+                        () -> currency.isEmpty() ? format(AMOUNT_CENTS_MAX) : display(AMOUNT_CENTS_MAX, currency))
+                .cents();
     }
 
     /**
-     * Returns the currency as the first of these typed amounts names it, or an empty string if they name none.
+     * Returns the currency that these amounts name, or an empty string if they name none. A text that is no amount is
+     * passed over.
      *
      * @throws IllegalArgumentException if they name different ones
      */
     public static String currencyIn(List<String> amounts) {
-        List<String> named = amounts.stream()
-                .map(amount -> Currencies.split(
-                                UnicodeCharacters.plainDigits(amount).strip())
-                        .currency())
-                .filter(currency -> !currency.isEmpty())
-                .toList();
-        for (String one : named) {
-            for (String other : named) {
-                if (!Currencies.mayBeSame(one, other)) {
-                    throw new IllegalArgumentException(
-                            "the prices are in both " + one + " and " + other + "; use one currency");
-                }
-            }
-        }
-        return named.isEmpty() ? "" : named.get(0);
-    }
-
-    /**
-     * Checks that a typed amount names no other currency than the expected one, which may be empty.
-     *
-     * @throws IllegalArgumentException with a message that names the mistake and what to type
-     */
-    public static void requireCurrency(String text, String currency) {
-        String named = currencyIn(List.of(text));
-        if (Currencies.areDifferent(named, currency.strip())) {
-            String expected = PlainText.line(currency.strip());
-            throw new IllegalArgumentException(UnicodeCharacters.quoted(text) + " is not in " + expected
-                    + "; Gavel does not convert currencies, so type the amount in " + expected);
-        }
+        return Currencies.common(amounts.stream()
+                .map(amount ->
+                        AmountParts.of(UnicodeCharacters.plainDigits(amount).strip(), "").currency())
+                .toList());
     }
 
     /** Returns a note if a file's prices name other currencies than the one in which they will count. */
     public static Optional<String> noteOnCurrencies(List<String> named, String currency) {
-        return named.stream()
-                .distinct()
-                .filter(one -> Currencies.areDifferent(one, currency.strip()))
-                .reduce((first, second) -> first + " and " + second)
-                .map(others -> PlainText.line("the prices in " + others + " count as " + currency.strip()
-                        + ", because Gavel does not convert currencies; check them"));
-    }
-
-    /** Returns whether a word after an amount can only be its currency, and not the start of a text. */
-    public static boolean isUnmistakableCurrency(String word) {
-        return Currencies.isUnmistakable(word);
-    }
-
-    static String withoutCurrency(String text, String currency) {
-        requireCurrency(text, currency);
-        String typed = text.replace('\u00a0', ' ').strip();
-        String own = currency.strip();
-        if (typed.length() > own.length() && typed.startsWith(own)) {
-            return typed.substring(own.length());
-        }
-        return typed.endsWith(" " + own) ? typed.substring(0, typed.length() - own.length()) : typed;
+        return named.stream().flatMap(one -> Currencies.objection(one, currency).stream()).findFirst();
     }
 
     /** Reads an amount from a file, where {@code 1,250} is as ambiguous as {@code 1.250}. */
     public static long parseFromFile(String text) {
-        return AmountGrammar.parse(text, ".,", () -> format(AMOUNT_CENTS_MAX));
+        return AmountGrammar.parse(text, "", ".,", () -> format(AMOUNT_CENTS_MAX)).cents();
     }
 
     /** Writes {@code 125000} as {@code 1250.00}, for the terminal and for programs. */

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.LedgerException.Kind;
 import org.gavel.protocol.ledger.SaleResult.State;
+import org.gavel.protocol.text.TypedAmount;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,7 +68,7 @@ class LedgerTest {
     @Test
     void shouldJoinTwoSpellingsWithTheirPaymentsAndCharges() {
         evening.sell("silent", "1", 13, "Ana", 20_00);
-        evening.record(evening.changes().charge(evening.guest("13 Ana"), "Raffle", 5_00, null));
+        evening.record(evening.changes().charge(evening.guest("13 Ana"), "Raffle", 5_00, "€"));
         evening.record(evening.changes().pay(evening.guest("13 Ana"), CASH));
         evening.record(evening.changes().rename(evening.guest("13 Ana"), "Anna"));
         assertThat(evening.balances()).containsExactly("Anna (13) €110.00");
@@ -87,7 +88,7 @@ class LedgerTest {
     @Test
     void shouldKeepAGuestWhomTheFinishedSaleHasForgotten() {
         evening.bidders("silent", Bidder.inTheRoom("silent", 20, "Dora"));
-        evening.record(evening.changes().charge(evening.guest("20"), "Dinner", 30_00, null))
+        evening.record(evening.changes().charge(evening.guest("20"), "Dinner", 30_00, "€"))
                 .finish("silent");
         assertThat(evening.balances()).contains("Dora (20) €30.00");
     }
@@ -182,7 +183,9 @@ class LedgerTest {
     void shouldNeverAddEurosAndYen() {
         evening.sale("tokyo", "¥", 100).sell("tokyo", "1", 13, "", 1005_00);
         assertThat(evening.balances()).containsExactly("Anna (13) €110.00", "Anna (13) ¥1106");
-        assertRefused(() -> evening.changes().charge(evening.guest("13"), "Tea", 1_00, null), Kind.INVALID);
+        Bidder anna = evening.guest("13").reference();
+        assertRefused(() -> evening.changes().currencyOf(anna, new TypedAmount(1_00, "")), Kind.INVALID);
+        assertThat(evening.changes().currencyOf(anna, new TypedAmount(1_00, "yen"))).isEqualTo("¥");
         evening.record(evening.changes().pay(evening.guest("13"), CASH));
         assertThat(evening.ledger().takings(CASH)).containsExactly(new Amount(110_00, "€"), new Amount(1106_00, "¥"));
     }

@@ -70,10 +70,39 @@ class SharedAmountsTest {
         Stream.of(Locale.getAvailableLocales())
                 .filter(locale -> locale.getCountry().length() == 2)
                 .map(DecimalFormatSymbols::getInstance)
-                .forEach(symbols -> assertThat(Currencies.areDifferent(
+                .filter(symbols -> Currencies.isRecognised(symbols.getCurrencySymbol()))
+                .filter(symbols -> !symbols.getInternationalCurrencySymbol().equals("XXX"))
+                .forEach(symbols -> assertThat(Currencies.objection(
                                 symbols.getCurrencySymbol(), symbols.getInternationalCurrencySymbol()))
-                        .as("%s", symbols.getInternationalCurrencySymbol())
-                        .isFalse());
+                        .isEmpty());
+    }
+
+    /** The page's tests use these spellings in place of a node. */
+    @Test
+    void shouldHaveTheSpellingsThatANodeSends() throws IOException {
+        for (JsonElement example : examples("spellings")) {
+            JsonArray row = example.getAsJsonArray();
+            assertThat(Currencies.spellings(row.get(0).getAsString()))
+                    .containsAll(List.of(row.get(1).getAsString().split(" ")));
+        }
+    }
+
+    @Test
+    void shouldNotTakeThreeDecimalsForThousands() throws IOException {
+        for (JsonElement example : examples("thousandths")) {
+            JsonArray row = example.getAsJsonArray();
+            for (AmountNotation notation : List.of(AmountNotation.TERMINAL, AmountNotation.of(Locale.GERMANY))) {
+                assertThatThrownBy(() -> notation.parse(row.get(1).getAsString(), row.get(0).getAsString()), "%s", row)
+                        .hasMessageContaining("can mean");
+            }
+        }
+        assertThatThrownBy(() -> TypedAmount.parse("12,500 DT")).hasMessageContaining("can mean");
+    }
+
+    @Test
+    void shouldShowNoDecimalsWhereIso4217HasNone() {
+        assertThat(Stream.of("₫", "₲", "FCFA", "￦", "¥", "XOF").map(Money::decimals)).containsOnly(0);
+        assertThat(Stream.of("$", "kr", "Fr.", "DT", "Tokens", "").map(Money::decimals)).containsOnly(2);
     }
 
     @Test

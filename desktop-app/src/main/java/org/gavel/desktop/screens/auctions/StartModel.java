@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.auctions;
 import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.MoneyFormat;
@@ -12,6 +13,7 @@ import org.gavel.node.text.Durations;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.PlainText;
 
 /** The start form: what was understood of each field or what is wrong with it, and the request once nothing is. An empty price means the catalogue's. */
@@ -141,6 +143,7 @@ final class StartModel {
     }
 
     StartRequest request() {
-        return new StartRequest(item.id(), durationMs(), null, startPrice.isEmpty() ? null : money().parse(startPrice), reserve.isEmpty() ? null : money().parse(reserve), !mine);
+        return new StartRequest(item.id(), durationMs(), null, startPrice.isEmpty() ? null : money().parse(startPrice), reserve.isEmpty() ? null : money().parse(reserve), !mine,
+            Money.currencyIn(List.of(startPrice.isEmpty() ? reserve : startPrice)));
     }
 }

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import javafx.scene.control.Button;
 import javafx.scene.control.CheckBox;
 import javafx.scene.control.Label;
@@ -29,6 +30,7 @@ import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.DeskAdmission;
@@ -103,11 +105,16 @@ final class CheckoutDialogs {
                 "Use this for a donation, raffle tickets or dinner. No premium is added.");
         TextField title = form.field("title", "What for", "");
         TextField amount = form.field("amount", "Amount", "");
-        String usual = model.bills().isEmpty()
-                ? currencies.stream().findFirst().orElse("")
-                : model.bills().get(0).currency();
+        String usual = Stream.of(
+                        Stream.of(MoneyFormat.ofEvent().currency()).filter(stated -> !stated.isEmpty()),
+                        model.bills().stream().map(Bill::currency),
+                        currencies.stream())
+                .flatMap(names -> names)
+                .findFirst()
+                .orElse("");
         // Before the first sale, the ledger knows no currency.
-        TextField currency = currencies.size() == 1 ? new TextField(usual) : form.field("currency", "Currency", usual);
+        TextField currency =
+                currencies.equals(List.of(usual)) ? new TextField(usual) : form.field("currency", "Currency", usual);
         boolean isJoint = !guest.equals(
                         source.ledger().unmerged().guest(guest.reference()).orElse(guest))
                 && guest.paddles().size() > 1;

@@ -19,14 +19,11 @@ import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Purchases;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Quote;
-import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.text.Money;
-import org.gavel.protocol.text.Names;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -104,7 +101,6 @@ public final class BidCommand extends BidderCommand {
             throw CliException.usage("--count takes 1 to " + Purchases.PER_ORDER_MAX
                     + ", and needs --buy-now and a lot with a fixed price");
         }
-        requireCurrency(() -> await(currency(house, id, lot)));
         // Without an offer, a price of 0 is sent, so that the auction gives the reason.
         long cents = amountCents != null
                 ? amountCents
@@ -120,9 +116,12 @@ public final class BidCommand extends BidderCommand {
         }
         BidResult result = InterruptNotice.during(
                 () -> AnswerWaiter.await(
-                        send(house, id, SaleWord.bid(kind, lot, cents, 0).times(count)), id, house, context.lines()),
+                        send(house, id, SaleWord.bid(kind, lot, cents, 0).times(count).in(typedCurrency())), id, house, context.lines()),
                 context.lines(),
                 () -> "it is not yet known whether your bid was accepted; 'join " + id + "' shows the outcome");
+        if (ReasonCode.WRONG_CURRENCY.code().equals(result.reasonCode())) {
+            throw CliException.usage(result.reason());
+        }
         BidReport report = new BidReport(auction, kind, cents, result);
         out(report.toJson(), report.sentence());
         if (result.accepted() && result.winning() && maximum && !lot.isEmpty()) {
@@ -178,24 +177,12 @@ public final class BidCommand extends BidderCommand {
         });
     }
 
-    /** Returns an empty string if the currency cannot be read in time. The bid then reports any failure itself. */
-    private static CompletableFuture<String> currency(AuctionHouse house, String id, String lot) {
-        CompletableFuture<String> currency = lot.isEmpty()
-                ? house.list().thenApply(list -> list.auctions().stream()
-                        .filter(one -> Names.isSame(one.auctionId(), id) && one.currency() != null)
-                        .map(AuctionInfo::currency)
-                        .findFirst()
-                        .orElse(""))
-                : house.sale(id).thenApply(SaleInfo::currency);
-        return currency.exceptionally(failure -> "").completeOnTimeout("", QUOTE_MS_MAX, TimeUnit.MILLISECONDS);
-    }
-
     private static CompletableFuture<Quote> quote(AuctionHouse house, String id, String lot) {
         return lot.isEmpty() ? house.quote(id) : house.sale(id).thenApply(sale -> sale.quote(sale.typedLot(lot)));
     }
 
     private CompletableFuture<BidResult> send(AuctionHouse house, String id, SaleWord bid) {
-        return bid.lot().isEmpty() && bid.bidKind() == BidKind.BID
+        return bid.lot().isEmpty() && bid.bidKind() == BidKind.BID && bid.namedCurrency().isEmpty()
                 ? house.bid(id, bid.amountCents(), note)
                 : bidOnLot(house, id, bid.withNote(note));
     }

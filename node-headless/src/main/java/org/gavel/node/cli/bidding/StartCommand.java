@@ -3,7 +3,6 @@ package org.gavel.node.cli.bidding;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.cli.command.BidderCommand;
-import org.gavel.node.cli.command.ItemCurrency;
 import org.gavel.node.cli.command.MachineWarning;
 import org.gavel.node.cli.options.AmountConverter;
 import org.gavel.node.cli.options.DurationConverter;
@@ -41,8 +40,7 @@ public final class StartCommand extends BidderCommand {
 
     @Override
     public int run(AuctionHouse house) {
-        requireCurrency(() -> ItemCurrency.of(house, item));
-        CompletableFuture<StartResult> answer = house.start(new StartRequest(item, durationMs, options.as(), startPriceCents, reserveCents, houseSells));
+        CompletableFuture<StartResult> answer = house.start(new StartRequest(item, durationMs, options.as(), startPriceCents, reserveCents, houseSells, typedCurrency()));
         CompletableFuture<Void> told = CompletableFuture.runAsync(this::sayThatItWaits, CompletableFuture.delayedExecutor(PATIENCE_MS, TimeUnit.MILLISECONDS));
         StartResult started;
         try {

@@ -5,7 +5,6 @@ import com.google.gson.GsonBuilder;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import org.gavel.node.cli.options.AmountConverter;
 import org.gavel.node.cli.options.ClientOptions;
 import org.gavel.node.cli.output.CliException;
@@ -91,9 +90,9 @@ public abstract class ClientCommand implements Callable<Integer> {
     /** @return the exit code */
     public abstract int run(AuctionHouse house);
 
-    /** Refuses the command if one of its amounts was typed in another currency than this one. */
-    protected void requireCurrency(Supplier<String> currency) {
-        AmountConverter.requireCurrency(spec, currency);
+    /** Returns the currency that stood beside the command's amounts, or an empty string. */
+    protected String typedCurrency() {
+        return AmountConverter.currencyIn(spec);
     }
 
     protected boolean json() {

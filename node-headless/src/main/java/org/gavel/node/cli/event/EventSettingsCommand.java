@@ -9,6 +9,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.EventSettings;
 import org.gavel.node.text.language.EventLocales;
 import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.text.Currencies;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.ContactRequest;
 import org.gavel.protocol.web.PaymentNote;
@@ -96,7 +97,9 @@ final class EventSettingsCommand extends BidderCommand {
         } catch (IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
         }
-        requireCurrency(wanted::currency);
+        Currencies.objection(typedCurrency(), wanted.currency()).ifPresent(message -> {
+            throw CliException.usage(message);
+        });
         await(wanted.save(house, before));
         show(wanted);
         return ExitCode.DONE;

@@ -3,7 +3,6 @@ package org.gavel.node.cli.item;
 import java.util.List;
 import java.util.Locale;
 import org.gavel.node.cli.command.BidderCommand;
-import org.gavel.node.cli.command.ItemCurrency;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
@@ -45,7 +44,6 @@ final class AddItemCommand extends BidderCommand {
     @Override
     public int run(AuctionHouse house) {
         NewItem item = item();
-        requireCurrency(() -> ItemCurrency.ofEvent(house));
         ItemInfo added = await(house.addItem(item));
         String firstId = item.candidate(1).id();
         if (!added.id().equals(firstId)) {

@@ -1,7 +1,6 @@
 package org.gavel.node.cli.item;
 
 import org.gavel.node.cli.command.BidderCommand;
-import org.gavel.node.cli.command.ItemCurrency;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
@@ -47,21 +46,12 @@ final class EditItemCommand extends BidderCommand {
 
     @Override
     public int run(AuctionHouse house) {
-        ItemEdit edit = edit(values.currency());
-        if (values.startPriceCents != null) {
-            requireCurrency(() -> ItemCurrency.ofEvent(house));
-        } else if (edit.currency() != null) {
-            // Only a new start price may change the item's currency, so a reserve of $30 leaves it in CAD.
-            String present = ItemCurrency.of(house, item);
-            requireCurrency(() -> present);
-            edit = present.isEmpty() ? edit : edit(null);
-        }
-        await(house.editItem(item, edit));
+        await(house.editItem(item, edit()));
         out(Json.object("edited", item), "changed " + item);
         return ExitCode.DONE;
     }
 
-    private ItemEdit edit(String currency) {
+    private ItemEdit edit() {
         if (noReserve && values.reserveCents != null) {
             throw CliException.usage("give either --reserve or --no-reserve");
         }
@@ -80,7 +70,7 @@ final class EditItemCommand extends BidderCommand {
                 noReserve,
                 values.buyNowCents,
                 noBuyNow,
-                currency);
+                values.currency());
         if (edit.equals(NO_CHANGE)) {
             throw CliException.usage(
                     "say what to change, with --title, --description, --start-price, --increment, --reserve or --buy-now");

@@ -1,11 +1,9 @@
 package org.gavel.node.cli.item;
 
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.gavel.node.cli.options.AmountConverter;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.PlainText;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -56,14 +54,8 @@ final class ItemOptions {
 
     /** Returns the currency in which the prices were typed, or null if they name none. */
     String currency() {
-        try {
-            String currency = Money.currencyIn(Stream.of("--start-price", "--increment", "--reserve", "--buy-now")
-                    .flatMap(name -> spec.findOption(name).originalStringValues().stream())
-                    .toList());
-            return currency.isEmpty() ? null : currency;
-        } catch (IllegalArgumentException e) {
-            throw CliException.usage(e.getMessage());
-        }
+        String currency = AmountConverter.currencyIn(spec);
+        return currency.isEmpty() ? null : currency;
     }
 
     /** Reports an invalid value as a usage error, so that nothing is sent. */

@@ -6,6 +6,7 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.text.TypedAmount;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -30,14 +31,14 @@ public final class ChargeCommand extends EntryCommand {
     @Parameters(index = "2..*", arity = "1..*", paramLabel = "TEXT", description = "the line's text on the bill")
     List<String> words;
 
-    @Option(names = "--currency", paramLabel = "SYMBOL", description = "the currency, if the event uses several")
+    @Option(names = "--currency", paramLabel = "SYMBOL", description = "another currency than the event's")
     String currency;
 
     @Override
     public int run(AuctionHouse house) {
         Ledger ledger = await(house.ledger());
-        Change charge = ledger.changes().charge(ledger.person(who), String.join(" ", words), amountCents, currency);
-        requireCurrency(((Change.Charge) charge).amount()::currency);
+        TypedAmount amount = new TypedAmount(amountCents, typedCurrency());
+        Change charge = ledger.changes().charge(ledger.person(who), String.join(" ", words), amount, currency);
         warnOfChanges(ledger, recordAndShow(house, charge));
         return ExitCode.DONE;
     }

@@ -17,11 +17,14 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.DeskAdmission;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.text.Currencies;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.TypedAmount;
 import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
@@ -174,9 +177,10 @@ public final class CheckoutCommand extends EntryCommand {
         }
         Bill bill = currency == null ? null : billInCurrency(ledger, guest);
         if (amountCents != null) {
-            Change part = ledger.changes().pay(guest, method, amountCents, currency);
-            requireCurrency(((Change.Payment) part).amounts().get(0)::currency);
-            return part;
+            TypedAmount amount = new TypedAmount(amountCents, typedCurrency());
+            String chosen = bill == null ? ledger.changes().currencyOf(guest.reference(), amount) : bill.currency();
+            Changes.requireCurrency(amount, chosen);
+            return ledger.changes().pay(guest, method, amountCents, chosen);
         }
         return bill == null
                 ? ledger.changes().pay(guest, method)
@@ -185,7 +189,7 @@ public final class CheckoutCommand extends EntryCommand {
 
     private Bill billInCurrency(Ledger ledger, Guest guest) {
         return ledger.bills(guest).stream()
-                .filter(bill -> Amount.currencyKey(bill.currency()).equals(Amount.currencyKey(currency)))
+                .filter(bill -> Currencies.isSpelling(currency, bill.currency()))
                 .findFirst()
                 .orElseThrow(() -> new CliException(
                         ExitCode.REFUSED, guest.label() + " has no bill in " + currency + "; leave out --currency"));

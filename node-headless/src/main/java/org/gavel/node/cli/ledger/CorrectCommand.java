@@ -21,11 +21,13 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.ledger.SecondChances;
 import org.gavel.protocol.text.AmountNotation;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.TypedAmount;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -98,7 +100,9 @@ public final class CorrectCommand extends EntryCommand {
             return ExitCode.DONE;
         }
         ResultRow row = row(ledger);
-        requireCurrency(row::currency);
+        if (priceCents != null) {
+            Changes.requireCurrency(new TypedAmount(priceCents, typedCurrency()), row.currency());
+        }
         warnOfChanges(
                 ledger, again ? offerAgain(house, ledger, row) : recordAndShow(house, change(house, ledger, row)));
         return ExitCode.DONE;

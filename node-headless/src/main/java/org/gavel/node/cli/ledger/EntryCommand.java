@@ -29,13 +29,13 @@ abstract class EntryCommand extends BidderCommand {
     /** Prints the entry of a change that was just recorded. */
     void show(Ledger after, Change change) {
         LedgerEntry entry = entryOf(after, change);
-        out(LedgerJson.entry(after, entry), "entry " + entry.number() + ": " + after.describe(change));
+        out(LedgerJson.entry(after, entry), "entry " + entry.number() + ": " + after.describe(entry.change()));
     }
 
     /** Finds the entry of a change that was just recorded. Another desk may have added entries since. */
     static LedgerEntry entryOf(Ledger ledger, Change change) {
         return ledger.entries().stream()
-                .filter(entry -> entry.change().equals(change))
+                .filter(entry -> change.isRecordedAs(entry.change()))
                 .reduce((earlier, later) -> later)
                 .orElseThrow();
     }

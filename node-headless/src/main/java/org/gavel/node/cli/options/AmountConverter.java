@@ -3,10 +3,11 @@ package org.gavel.node.cli.options;
 import java.util.List;
 import java.util.Map;
 import java.util.Stack;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.gavel.node.cli.output.CliException;
+import org.gavel.protocol.text.Currencies;
 import org.gavel.protocol.text.Money;
+import org.gavel.protocol.text.TypedAmount;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -17,37 +18,37 @@ public final class AmountConverter extends SpacedValue {
     @Override
     public Long convert(String text) {
         try {
-            return Money.parse(text);
+            return TypedAmount.parse(text).cents();
         } catch (IllegalArgumentException e) {
             throw new TypeConversionException(e.getMessage());
         }
+    }
+
+    /** Any word may be a currency at the end of the line. Elsewhere it may begin a title, so it must be a known one. */
+    @Override
+    boolean mayJoin(String text, boolean endsLine) {
+        return endsLine || Money.currencyIn(List.of(text)).equals(TypedAmount.parse(text).currency());
     }
 
     /** Joins an amount that a free text follows with its currency, as in {@code 20 EUR Donation}. */
     public static final class BeforeText implements IParameterPreprocessor {
         @Override
         public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec amount, Map<String, Object> info) {
-            if (words.size() > 1 && Money.isUnmistakableCurrency(words.get(words.size() - 2))) {
+            if (words.size() > 1 && Currencies.isUnmistakable(words.get(words.size() - 2))) {
                 words.push(words.pop() + " " + words.pop());
             }
             return false; // picocli continues with the modified arguments
         }
     }
 
-    /**
-     * Refuses a command whose amounts were typed in another currency than the expected one.
-     *
-     * @param currency is asked only if an amount names a currency
-     */
-    public static void requireCurrency(CommandSpec command, Supplier<String> currency) {
-        List<String> named = command.args().stream()
-                .filter(argument -> Stream.of(argument.converters()).anyMatch(AmountConverter.class::isInstance))
-                .flatMap(argument -> argument.originalStringValues().stream())
-                .filter(amount -> !Money.currencyIn(List.of(amount)).isEmpty())
-                .toList();
-        String expected = named.isEmpty() ? "" : currency.get();
+    /** Returns the currency that stood beside the command's amounts, or an empty string. */
+    public static String currencyIn(CommandSpec command) {
         try {
-            named.forEach(amount -> Money.requireCurrency(amount, expected));
+            return Currencies.common(command.args().stream()
+                    .filter(argument -> Stream.of(argument.converters()).anyMatch(AmountConverter.class::isInstance))
+                    .flatMap(argument -> argument.originalStringValues().stream())
+                    .map(amount -> TypedAmount.parse(amount).currency())
+                    .toList());
         } catch (IllegalArgumentException e) {
             throw CliException.usage(e.getMessage());
         }

@@ -170,8 +170,7 @@ public final class Settings implements IDefaultValueProvider {
                         "bind", folder.bind(),
                         "port", Integer.toString(event.network().port()),
                         "peer", event.network().peersOption(),
-                        "passphrase-file", SystemText.name(folder.passphraseFile()),
-                        "currency", event.currency())
+                        "passphrase-file", SystemText.name(folder.passphraseFile()))
                 .forEach((name, value) -> fromEvent.put(
                         name, value.isEmpty() ? null : new Given(name, value, "the event " + event.name())));
     }
@@ -269,9 +268,7 @@ public final class Settings implements IDefaultValueProvider {
             return null;
         }
         String name = name(option);
-        // At the checkout, a currency leaves the guest's other bills unpaid.
-        if (fromEvent.containsKey(name)
-                && !(name.equals("currency") && option.command().name().equals("checkout"))) {
+        if (fromEvent.containsKey(name)) {
             return fromEvent.get(name);
         }
         Stream<String> aliases =

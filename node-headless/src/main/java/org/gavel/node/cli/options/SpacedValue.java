@@ -34,6 +34,7 @@ abstract class SpacedValue implements ITypeConverter<Long>, IParameterPreprocess
             joined = i == 1 ? word : joined + " " + word;
             String bare = joined.replaceFirst("^'(.*)'$", "$1");
             if (isValid(bare)
+                    && (i == 1 || mayJoin(bare, option.isPositional() && isLast(command, option)))
                     && (taken == 0 || word.chars().noneMatch(Character::isDigit) || isLast(command, option))) {
                 value = bare;
                 taken = i;
@@ -44,6 +45,11 @@ abstract class SpacedValue implements ITypeConverter<Long>, IParameterPreprocess
             words.push(value);
         }
         return false; // picocli continues with the modified arguments
+    }
+
+    /** Returns whether several arguments that are a valid value are meant as one. */
+    boolean mayJoin(String text, boolean endsLine) {
+        return true;
     }
 
     private static boolean isLast(CommandSpec command, ArgSpec option) {

@@ -12,6 +12,7 @@ import org.gavel.node.server.catalogue.CatalogueException;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.manager.Founding;
 import org.gavel.node.server.manager.ReplyCode;
+import org.gavel.node.server.state.ClusterCurrency;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.client.ItemCalls;
@@ -67,11 +68,20 @@ final class ItemRequests {
 
     private CompletableFuture<?> change(RequestKind kind, Author author, JsonFields in) throws MalformedException {
         Catalogue catalogue = current.auctionManager().catalogue();
+        ClusterCurrency currency = new ClusterCurrency(current.ring().state());
         return switch (kind) {
-            case ITEM_ADD -> catalogue.add(author, NewItem.fromJson(in)).thenApply(id -> Map.of("id", id));
-            case ITEM_EDIT -> catalogue.edit(author, itemId(in), ItemEdit.fromJson(in));
+            case ITEM_ADD -> {
+                NewItem item = NewItem.fromJson(in);
+                currency.checkNewItem(item.currency());
+                yield catalogue.add(author, item).thenApply(id -> Map.of("id", id));
+            }
+            case ITEM_EDIT -> catalogue.edit(author, itemId(in), currency.settle(itemId(in), ItemEdit.fromJson(in)));
             case ITEM_REMOVE -> catalogue.remove(author, itemId(in));
-            case ITEM_IMPORT -> catalogue.importAll(author, items(in));
+            case ITEM_IMPORT -> {
+                List<Item> items = items(in);
+                items.forEach(currency::checkImported);
+                yield catalogue.importAll(author, items);
+            }
             default -> throw new IllegalStateException(kind + " does not change an item");
         };
     }

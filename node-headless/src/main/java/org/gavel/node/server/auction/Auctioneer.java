@@ -324,7 +324,7 @@ public final class Auctioneer {
             rememberTurnedAway(client, submit);
             return;
         }
-        SubmitResult result = submit(access.screened(submit), clock.nowMs());
+        SubmitResult result = submit(new CurrencyCheck(replica, node).checked(access.screened(submit)), clock.nowMs());
         trace.onSubmitted(client, submit, result);
         switch (result.kind()) {
             case APPENDED, QUEUED, DUPLICATE_PENDING -> {}

@@ -7,6 +7,7 @@ import org.gavel.node.server.catalogue.SecondSale;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.ClusterCommand;
+import org.gavel.node.server.state.ClusterCurrency;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
@@ -14,7 +15,9 @@ import org.gavel.node.server.state.directory.Assignment;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.server.state.event.CheckoutDesk;
 import org.gavel.node.server.state.event.EventStateCommand;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -49,7 +52,7 @@ public final class LedgerService {
             }
             return SecondSale.refusal(ring.state(), entry)
                     .<RingCommand>map(reason -> new ClusterCommand.Refuse(requestId, reason))
-                    .orElse(entry);
+                    .orElseGet(() -> withCurrency(entry));
         });
     }
 
@@ -149,5 +152,18 @@ public final class LedgerService {
                 client,
                 request.requestId(),
                 refusal.isPresent() ? new ClusterCommand.Refuse(requestId, refusal.get()) : command);
+    }
+
+    private RingCommand withCurrency(EventStateCommand.Enter entry) {
+        if (!(entry.change() instanceof Change.Charge charge)) {
+            return entry;
+        }
+        try {
+            Change settled = new ClusterCurrency(ring.state()).settle(charge);
+            return new EventStateCommand.Enter(
+                    entry.requestId(), entry.by(), entry.byName(), entry.atMs(), entry.reason(), settled);
+        } catch (RefusedException e) {
+            return new ClusterCommand.Refuse(entry.requestId(), e.getMessage(), e.code());
+        }
     }
 }

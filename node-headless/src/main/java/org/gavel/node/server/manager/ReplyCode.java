@@ -17,6 +17,8 @@ public enum ReplyCode {
     NO_SUCH_ITEM(RefusalCode.NO_SUCH_ITEM.word()),
     /** The same, because the ring can keep no more results. */
     LIMIT_REACHED(RefusalCode.LIMIT_REACHED.word()),
+    /** The same, because an amount is in another currency. */
+    WRONG_CURRENCY(RefusalCode.WRONG_CURRENCY.word()),
     /** This node cannot answer as the manager at the moment, so the client should ask again. */
     NOT_MANAGER("not-inm"),
     /** A member tells a searching client that it knows no manager, so that the client waits for the election. */
@@ -43,6 +45,7 @@ public enum ReplyCode {
             case NO_SUCH_AUCTION -> NO_SUCH_AUCTION;
             case NO_SUCH_ITEM -> NO_SUCH_ITEM;
             case LIMIT_REACHED -> LIMIT_REACHED;
+            case WRONG_CURRENCY -> WRONG_CURRENCY;
             case OTHER -> REFUSED;
         };
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.Json;
@@ -19,8 +20,10 @@ import org.gavel.protocol.wire.MalformedException;
  *
  * @param leftMs for how long the client goes on waiting; 0 if it does not say
  * @param sale   JSON of a sale of many lots, which is no item of the catalogue; null for one that is
+ * @param currency the currency that stood beside the prices, or an empty string
  */
-public record StartArguments(String itemId, long durationMs, String sellerName, Long startPriceCents, Long reserveCents, boolean houseSells, long leftMs, JsonObject sale) {
+public record StartArguments(String itemId, long durationMs, String sellerName, Long startPriceCents, Long reserveCents, boolean houseSells, long leftMs, JsonObject sale,
+                             String currency) {
     private static final Gson GSON = new Gson();
     /** Single auctions last 1 s to 7 days. */
     static final long DURATION_MS_MAX = 7L * 24 * 3_600_000;
@@ -52,7 +55,11 @@ public record StartArguments(String itemId, long durationMs, String sellerName, 
         Participant.nameComplaint(seller).ifPresent(complaint -> {
             throw new IllegalArgumentException(complaint);
         });
-        return new StartArguments(parsed.itemId, parsed.durationMs, seller, parsed.startPriceCents, parsed.reserveCents, parsed.houseSells, parsed.leftMs, parsed.sale);
+        String named = parsed.currency == null ? "" : parsed.currency.strip();
+        if (!SaleTerms.isCurrency(named)) {
+            throw new IllegalArgumentException("the currency must be a symbol or a short code, such as EUR");
+        }
+        return new StartArguments(parsed.itemId, parsed.durationMs, seller, parsed.startPriceCents, parsed.reserveCents, parsed.houseSells, parsed.leftMs, parsed.sale, named);
     }
 
     /** Null for an item of the catalogue. */

@@ -10,6 +10,7 @@ import org.gavel.node.server.catalogue.DatabaseClaims;
 import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.ClusterCommand;
+import org.gavel.node.server.state.ClusterCurrency;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.node.server.state.directory.DirectoryCommand;
@@ -17,6 +18,7 @@ import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.client.RefusalCode;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
@@ -231,7 +233,13 @@ public final class StartAuctionService {
      * Proposes a claim or a refusal, and returns false if the log accepts no command at the moment. A refusal is logged
      * too, because the next manager might have enough nodes and would otherwise accept a retry.
      */
-    private boolean decide(DirectoryCommand.Start start, String objection) {
+    private boolean decide(DirectoryCommand.Start asked, String objection) {
+        DirectoryCommand.Start start;
+        try {
+            start = objection == null ? new ClusterCurrency(state()).settle(asked) : asked;
+        } catch (RefusedException e) {
+            return refuse(asked, e.getMessage(), e.code());
+        }
         String refusal = objection == null ? refusal(start) : objection;
         if (refusal == null) {
             return claim(start);
@@ -239,7 +247,11 @@ public final class StartAuctionService {
         RefusalCode code = objection == null && lacksOnlyNodes(start)
                 ? RefusalCode.NO_IDLE_NODES
                 : state().directory().refusalCode(start, refusal);
-        return ring.group().propose(new ClusterCommand.Refuse(start.requestId(), refusal, code).toBytes(), 0) >= 0;
+        return refuse(start, refusal, code);
+    }
+
+    private boolean refuse(DirectoryCommand.Start start, String reason, RefusalCode code) {
+        return ring.group().propose(new ClusterCommand.Refuse(start.requestId(), reason, code).toBytes(), 0) >= 0;
     }
 
     private boolean claim(DirectoryCommand.Start start) {
@@ -259,7 +271,9 @@ public final class StartAuctionService {
                 arguments.durationMs(),
                 arguments.startPriceCents(),
                 arguments.reserveCents(),
-                arguments.saleItem());
+                arguments.saleItem(),
+                null,
+                arguments.currency());
     }
 
     private boolean lacksOnlyNodes(DirectoryCommand.Start start) {

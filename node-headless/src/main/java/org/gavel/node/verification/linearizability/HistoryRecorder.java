@@ -177,7 +177,9 @@ public final class HistoryRecorder implements Closeable {
         if (result instanceof BidResult bid) {
             noteSameBill(call, bid.outcome());
         }
-        if (told.seq() == 0) {
+        if (result instanceof BidResult bid && ReasonCode.WRONG_CURRENCY.code().equals(bid.reasonCode())) {
+            failed(call, "the amount was in another currency", true);
+        } else if (told.seq() == 0) {
             failed(call, "the auction is over", !(result instanceof BidResult bid && bid.accepted()));
         } else {
             JsonObject json = told.toJson(call.op);

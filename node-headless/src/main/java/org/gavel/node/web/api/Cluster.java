@@ -69,6 +69,7 @@ final class Cluster {
         String detail = refusal.getMessage();
         return switch (refusal.kind()) {
             case UNKNOWN_SALE -> Problem.ofMessage(404, "no-such-sale", detail);
+            case WRONG_CURRENCY -> Problem.ofMessage(400, "wrong-currency", detail);
             case UNKNOWN_LOT -> Problem.ofMessage(404, "no-such-lot", detail);
             case UNKNOWN_BID -> Problem.ofMessage(404, "no-such-bid", detail);
             case SALE_OVER -> Problem.ofMessage(409, "sale-over", detail);

@@ -22,7 +22,7 @@ final class GuestRoutes {
     private static final List<String> OFFER_FIELDS =
             OFFERS.keySet().stream().sorted().toList();
     private static final List<String> BID_FIELDS = Stream.concat(
-                    OFFER_FIELDS.stream(), Stream.of("count", "onlyRepeat"))
+                    OFFER_FIELDS.stream(), Stream.of("count", "currency", "onlyRepeat"))
             .toList();
     private static final int KEY_CHARS_MAX = 255;
 
@@ -64,7 +64,8 @@ final class GuestRoutes {
                 kind,
                 fields.cents(given.get(0)),
                 fields.has("count") ? fields.positive("count", Purchases.PER_ORDER_MAX) : 1,
-                fields.flag("onlyRepeat"));
+                fields.flag("onlyRepeat"),
+                fields.has("currency") ? fields.text("currency") : "");
     }
 
     private static String key(String header) {

@@ -11,6 +11,7 @@ import org.gavel.node.web.view.EventView;
 import org.gavel.node.web.view.LotView;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.protocol.auction.LotField;
+import org.gavel.protocol.text.Currencies;
 import org.gavel.protocol.text.NumberStyle;
 import org.gavel.protocol.web.PaymentNote;
 import org.gavel.protocol.wire.Json;
@@ -57,6 +58,9 @@ final class Responses {
         json.addProperty("state", sale.state());
         json.addProperty("premiumPermille", sale.premiumPermille());
         json.addProperty("currency", sale.currency() == null ? "" : sale.currency());
+        String currency = json.get("currency").getAsString();
+        json.add("spellings", Json.array(Currencies.spellings(currency), name -> name));
+        json.addProperty("thousandths", Currencies.mayHaveThousandths(currency));
         json.addProperty("decimals", sale.decimals());
         json.addProperty("takesMaximums", sale.takesMaximums());
         json.addProperty("lotCount", sale.lotCount());

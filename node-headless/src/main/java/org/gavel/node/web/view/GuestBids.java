@@ -8,6 +8,7 @@ import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RelayAnswer;
+import org.gavel.protocol.text.Currencies;
 
 /** Translates a guest's offer into a relayed bid, and the auction's answer into one for the guest. */
 final class GuestBids {
@@ -29,6 +30,11 @@ final class GuestBids {
                 known.lot(),
                 offer.cents(),
                 offer.count());
+        if (!sale.isRepeat(bid)) {
+            Currencies.objection(offer.currency(), sale.view().currency()).ifPresent(message -> {
+                throw new GuestRefusal(GuestRefusal.Kind.WRONG_CURRENCY, message);
+            });
+        }
         if (offer.onlyRepeat() && !sale.isRepeat(bid)) {
             throw notArrived(sale.view());
         }

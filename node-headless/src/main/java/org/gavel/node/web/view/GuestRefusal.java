@@ -13,6 +13,7 @@ public final class GuestRefusal extends RuntimeException {
         /** The sale has ended and the bid has no answer of its own; the lot shows who won. */
         SALE_OVER,
         BLOCKED,
+        WRONG_CURRENCY,
         /** The guest has used this key for another request. */
         KEY_REUSED,
         /** The cluster refused a check-in, for example because of the name. */

@@ -39,7 +39,7 @@ export async function chooseAmount(page, opened, kind) {
   const least = () => (!isBid && sales.isHighBidder(lot()) ? lot().priceCents : lot().minimumCents);
   const maximum = sales.maximumCents(opened);
   const check = (/** @type {string} */ text) => {
-    const { cents, error } = parseMoney(text, sale.currency);
+    const { cents, error } = parseMoney(text, sale);
     if (error) return { error };
     return cents < least()
       ? { error: t("amount.tooSmall", { amount: formatMoney(least(), sale) }) }
@@ -57,7 +57,7 @@ export async function chooseAmount(page, opened, kind) {
     };
     if (!(await dialog.ask(question, typed))) return;
     typed = dialog.text;
-    if (await confirmAndPlace(page, lot(), kind, parseMoney(typed, sale.currency).cents)) return;
+    if (await confirmAndPlace(page, lot(), kind, parseMoney(typed, sale).cents)) return;
   }
 }
 

@@ -7,18 +7,8 @@ const CENTS_MAX = 9e15;
 const CODE_CHARS_MAX = 3;
 const SPACE = "\u00a0";
 const NUMBER = /^(\d+|[1-9]\d{0,2}([., '_\u066c])\d{3}(?:\2\d{3})*|\d{1,2}(?:,\d\d)+,\d{3})?(?:([.,\u066b])(\d\d?))?$/;
-// The list is fixed, because other letters may change the amount, as in "5k" or "50 ct".
-const CURRENCY = /^(|(?!¢)\p{Sc}|us\$|euros?|dollars?|pounds?|francs?|eur|usd|gbp|chf|s?fr\.?|kr\.?|tl|円|元|원)$/u;
-// Each pattern matches names that may mean the same currency. A name that none of them matches may mean any currency.
-const NAMES = [
-  /^(€|eur|euros?)$/,
-  /^(£|gbp|pounds?)$/,
-  /^(\$|us\$|usd|dollars?)$/,
-  /^(chf|francs?|s?fr\.?)$/,
-  /^(¥|jpy|円)$/,
-  /^kr\.?$/,
-  /^tl$/,
-];
+const THREE_DECIMALS = /^[1-9]\d{0,2}([.,])\d{3}$/;
+const SYMBOL = /^(?!¢)\p{Sc}$/u;
 
 /**
  * Writes an amount in the event's format. A word such as "Tokens" always follows the number. A guest from elsewhere
@@ -49,7 +39,7 @@ export function formatMoney(cents, { currency = "", decimals }, aligned = false)
  * @param {string} number
  */
 function isAmbiguous(number) {
-  const mark = /^[1-9]\d{0,2}([.,])\d{3}$/.exec(number)?.[1];
+  const mark = THREE_DECIMALS.exec(number)?.[1];
   return !!mark && (locale.isForeign || mark !== locale.numberStyle.group);
 }
 
@@ -64,12 +54,13 @@ export function withPremium(cents, { premiumPermille = 0, decimals }) {
 }
 
 /**
- * Reads a typed amount. If it has two readings, the error says how to type each.
+ * Reads a typed amount. If it has two readings, the error says how to type each. The node says how the sale's currency
+ * is spelt. A sale without one takes any symbol.
  * @param {string} text
+ * @param {MoneyStyle} style
  * @returns {{cents: number, error?: string}}
  */
-export function parseMoney(text, currency = "") {
-  const own = simplify(currency);
+export function parseMoney(text, { currency = "", spellings = [], thousandths = false } = {}) {
   const around = /^(\D*?)([.,\u066b]?\d(?:.*\d)?)(?:[.,][-–—]{1,2})?(\D*)$/.exec(simplify(text));
   let [, before = "", number = "", behind = ""] = around ?? [];
   if (/\p{L}$/u.test(before) && number[0] === ".") {
@@ -77,24 +68,20 @@ export function parseMoney(text, currency = "") {
     [before, number] = [before + ".", number.slice(1)];
   }
   const parts = NUMBER.exec(number);
-  const hasOnlyCurrency = [before.trim(), behind.trim()].every((word) => word === own || CURRENCY.test(word));
-  if (!around || !hasOnlyCurrency || !parts || (parts[3] && parts[1]?.includes(parts[3]))) {
-    return { cents: 0, error: t("amount.invalid", { amount: formatMoney(12550, {}) }) };
-  }
-  if ([before.trim(), behind.trim()].some((word) => areDifferent(word, own))) {
+  const others = [before, behind]
+    .map((word) => word.normalize("NFKD").replace(/[\p{M}\s.]/gu, ""))
+    .filter((word) => word && !(currency ? spellings.includes(word) : SYMBOL.test(word)));
+  const isNumber = around && parts && !(parts[3] && parts[1]?.includes(parts[3])) && !/^\s*[.,]/.test(behind);
+  if (isNumber && currency && others.some((word) => /\p{Sc}|\p{L}{2}/u.test(word))) {
     return { cents: 0, error: t("amount.otherCurrency", { currency: verbatim(currency) }) };
   }
+  if (!isNumber || others.length) return { cents: 0, error: t("amount.invalid", { amount: formatMoney(12550, {}) }) };
   const cents = Number((parts[1] ?? "").replace(/\D/g, "") + (parts[4] ?? "").padEnd(2, "0"));
-  if (isAmbiguous(number)) {
+  if (isAmbiguous(number) || (thousandths && THREE_DECIMALS.test(number))) {
     const [large, small] = [number.replace(/\D/, ""), number.slice(0, -1).replace(/\D/, locale.numberStyle.decimal)];
     return { cents: 0, error: t("amount.ambiguous", { large: verbatim(large), small: verbatim(small) }) };
   }
   return cents > CENTS_MAX ? { cents: 0, error: t("amount.tooLarge") } : { cents };
-}
-
-/** @param {string[]} currencies */
-function areDifferent(...currencies) {
-  return NAMES.filter((names) => currencies.some((currency) => names.test(currency))).length > 1;
 }
 
 /**

@@ -29,6 +29,8 @@
 /**
  * @typedef {object} MoneyStyle
  * @property {string} [currency]
+ * @property {string[]} [spellings]
+ * @property {boolean} [thousandths]
  * @property {number} [decimals]
  */
 

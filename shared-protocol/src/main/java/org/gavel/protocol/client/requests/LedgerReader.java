@@ -18,6 +18,7 @@ import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.view.SaleResults;
 import org.gavel.protocol.host.Host;
+import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.CheckedIn;
 import org.gavel.protocol.ledger.EntryJson;
@@ -28,6 +29,7 @@ import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.ledger.SingleAuctions;
 import org.gavel.protocol.text.SaleTitles;
+import org.gavel.protocol.text.TypedAmount;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -93,6 +95,7 @@ public final class LedgerReader {
 
     /** Is null until the first reading, too. */
     private LabCurrency labCurrency;
+    private boolean isLab;
 
     private WebDirectory lastDirectory = WebDirectory.EMPTY;
     private List<CheckedIn> lastCheckedIn = List.of();
@@ -132,6 +135,12 @@ public final class LedgerReader {
 
     /** Returns how a change that was made for the last reading is stored. */
     Change toStore(Change change) {
+        if (change instanceof Change.Charge charge && !charge.isAsked() && isLab && last != null) {
+            // A lab has no currency that its manager could give the charge, so the bills decide.
+            Amount typed = charge.amount();
+            String currency = last.changes().currencyOf(charge.guest(), new TypedAmount(typed.cents(), typed.currency()));
+            return new Change.Charge(charge.guest(), charge.title(), new Amount(typed.cents(), currency));
+        }
         return labCurrency == null ? change : labCurrency.toStore(change);
     }
 
@@ -244,6 +253,7 @@ public final class LedgerReader {
                 parts.stream().map(Part::result).filter(Objects::nonNull).toList(),
                 entries,
                 guests);
+        isLab = currency.isEmpty();
         labCurrency = LabCurrency.of(currency, results, entries, guests);
         Ledger current =
                 (last == null ? Ledger.EMPTY : last).updated(labCurrency.sales(), labCurrency.entries(), guests);

@@ -14,10 +14,13 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.RefusalCode;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.ledger.SaleAmendments;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.RequestKind;
@@ -51,9 +54,16 @@ public final class LedgerWriter {
     /** Appends the changes in order, and stops at the first one that fails. */
     public CompletableFuture<Ledger> record(List<Change> changes, String reason) {
         CompletableFuture<String> recorded = CompletableFuture.completedFuture("{}");
-        for (Change change : changes) {
-            JsonObject argument =
-                    Json.object("byName", name, "reason", reason, "change", EntryJson.toJson(reader.toStore(change)));
+        List<Change> stored;
+        try {
+            stored = changes.stream().map(reader::toStore).toList();
+        } catch (LedgerException e) {
+            boolean isCurrency = e.kind() == LedgerException.Kind.WRONG_CURRENCY;
+            return CompletableFuture.failedFuture(
+                    new RefusedException(isCurrency ? RefusalCode.WRONG_CURRENCY : RefusalCode.OTHER, e.getMessage()));
+        }
+        for (Change change : stored) {
+            JsonObject argument = Json.object("byName", name, "reason", reason, "change", EntryJson.toJson(change));
             recorded = recorded.thenCompose(previous -> calls.call(RequestKind.RECORD, argument.toString()));
         }
         CompletableFuture<Ledger> read = recorded.thenCompose(

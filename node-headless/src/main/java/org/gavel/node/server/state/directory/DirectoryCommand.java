@@ -27,6 +27,7 @@ public sealed interface DirectoryCommand extends RingCommand {
      * @param startPriceCents null for the item's own, like {@code reserveCents}
      * @param sale a sale of many lots, or null if {@code itemId} names an item of the catalogue
      * @param row the item as it was found in an external catalogue, or null
+     * @param currency the currency that the item gets in this auction, or an empty string if it keeps its own
      */
     record Start(
             String itemId,
@@ -37,7 +38,8 @@ public sealed interface DirectoryCommand extends RingCommand {
             Long startPriceCents,
             Long reserveCents,
             Item sale,
-            Item row) {
+            Item row,
+            String currency) {
         /** A start for which nothing was looked up in an external catalogue. */
         public Start(
                 String itemId,
@@ -48,13 +50,19 @@ public sealed interface DirectoryCommand extends RingCommand {
                 Long startPriceCents,
                 Long reserveCents,
                 Item sale) {
-            this(itemId, requestId, seller, sellerName, durationMs, startPriceCents, reserveCents, sale, null);
+            this(itemId, requestId, seller, sellerName, durationMs, startPriceCents, reserveCents, sale, null, "");
         }
 
         /** Returns the same start with the item that an external catalogue has for it. */
         public Start withRow(Item found) {
             return new Start(
-                    itemId, requestId, seller, sellerName, durationMs, startPriceCents, reserveCents, sale, found);
+                    itemId, requestId, seller, sellerName, durationMs, startPriceCents, reserveCents, sale, found, currency);
+        }
+
+        /** Returns the same start with another currency, and with another sale or none. */
+        public Start in(String otherCurrency, Item otherSale) {
+            return new Start(
+                    itemId, requestId, seller, sellerName, durationMs, startPriceCents, reserveCents, otherSale, row, otherCurrency);
         }
     }
 
@@ -98,6 +106,8 @@ public sealed interface DirectoryCommand extends RingCommand {
                     json,
                     "row",
                     start.row() == null ? null : start.row().toJson(),
+                    "currency",
+                    start.currency().isEmpty() ? null : start.currency(),
                     "keepsBills",
                     keepsBills ? true : null);
         }
@@ -313,7 +323,8 @@ public sealed interface DirectoryCommand extends RingCommand {
                 in.numberOr("startPriceCents", null),
                 in.numberOr("reserveCents", null),
                 in.has("sale") ? Item.fromJson(in.object("sale", "the sale")) : null,
-                in.has("row") ? Item.fromJson(in.object("row", "the item")) : null);
+                in.has("row") ? Item.fromJson(in.object("row", "the item")) : null,
+                in.textOr("currency", TEXT_CHARS_MAX, ""));
         return new Claim(
                 start,
                 in.list("members", DirectoryEntry.Group.MEMBERS_MAX, NodeJson::readNode),

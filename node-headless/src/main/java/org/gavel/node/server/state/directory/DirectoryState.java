@@ -144,16 +144,19 @@ public final class DirectoryState {
         }
         CatalogueItem item = items.item(start.itemId())
                 .orElseGet(() -> CatalogueItem.available(start.row() == null ? start.sale() : start.row()));
+        Item offered = item.item()
+                .withPrices(start.startPriceCents(), start.reserveCents())
+                .in(start.currency());
         auctionsStarted++;
         Assignment assignment = new Assignment(
                 start.itemId() + "-" + auctionsStarted,
                 groupNumber(),
-                item.item().withPrices(start.startPriceCents(), start.reserveCents()),
+                offered,
                 start.seller(),
                 start.sellerName(),
                 start.durationMs(),
                 start.requestId(),
-                command.keepsBills() && start.sale() == null ? currencyOf(item.item()) : null);
+                command.keepsBills() && start.sale() == null ? currencyOf(offered) : null);
         DirectoryEntry entry = new DirectoryEntry(
                 assignment,
                 new DirectoryEntry.Group(command.members(), command.acceptors(), List.of(), List.of(), Uid.NOBODY, 0),

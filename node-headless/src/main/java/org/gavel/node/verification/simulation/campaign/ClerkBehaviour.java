@@ -55,7 +55,7 @@ final class ClerkBehaviour {
                 random.nextInt(200),
                 "",
                 onceIn(2) ? Steps.USUAL : TABLE);
-        return new SaleRequest(name, "An evening", terms, onceIn(6) ? SHORT_DURATION_MS : DURATION_MS);
+        return new SaleRequest(name, "An evening", terms, onceIn(6) ? SHORT_DURATION_MS : DURATION_MS, "");
     }
 
     SaleWord next(SaleInfo sale) {
