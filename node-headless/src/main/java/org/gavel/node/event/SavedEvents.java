@@ -233,7 +233,8 @@ public final class SavedEvents {
         return fitting.size() == 1 ? Optional.of(fitting.get(0)) : Optional.empty();
     }
 
-    private static String notOurs(EventFolder folder) {
+    /** Says whose copy a folder is, and how this computer can take part. */
+    public static String notOurs(EventFolder folder) {
         return "This computer has not joined '" + PlainText.line(folder.read().title()) + "'. The copy in your home"
                 + " folder belongs to " + folder.otherComputer() + ". Run this command there, or run"
                 + " 'gavel-node event join " + folder.name() + "' here. If you have moved that computer's files here,"

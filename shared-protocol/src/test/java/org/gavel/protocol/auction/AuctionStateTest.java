@@ -197,7 +197,7 @@ class AuctionStateTest {
         Outcome close = reserved.apply(DURATION_MS, CommandId.NONE, AuctionCommand.close());
         assertThat(close.sold()).isFalse();
         assertThat(close.winner()).isEqualTo(Uid.NOBODY);
-        assertThat(close.reason()).contains("reserve").contains("100.00");
+        assertThat(close.reason()).isEqualTo("the reserve was not reached");
 
         Outcome empty = auction.apply(DURATION_MS, CommandId.NONE, AuctionCommand.close());
         assertThat(empty.sold()).isFalse();

@@ -9,6 +9,7 @@ import org.gavel.node.cli.output.TerminalColumns;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.Events;
 import org.gavel.node.event.SavedEvent;
+import org.gavel.node.event.SavedEvents;
 import org.gavel.protocol.text.PlainText;
 import picocli.CommandLine.Command;
 
@@ -29,10 +30,12 @@ final class ListEventsCommand extends EventCommand {
                     LocalDate.ofInstant(Instant.ofEpochMilli(event.lastUsedMs()), ZoneId.systemDefault())
                             .toString()));
         }
-        if (all.isEmpty()) {
+        List<EventFolder> notJoined = events.saved().ofOtherComputers();
+        if (all.isEmpty() && notJoined.isEmpty()) {
             context.lines().err("this computer has no event yet; 'event create TITLE' creates one");
-        } else if (!json) {
+        } else if (!all.isEmpty() && !json) {
             TerminalColumns.aligned(rows).forEach(context.lines()::out);
         }
+        notJoined.forEach(folder -> context.lines().err(SavedEvents.notOurs(folder)));
     }
 }

@@ -44,4 +44,9 @@ public record ClippedErrors(Lines lines) implements Lines {
     public void err(String sentence) {
         lines.err(clip(sentence));
     }
+
+    @Override
+    public void makePrivate() {
+        lines.makePrivate();
+    }
 }
