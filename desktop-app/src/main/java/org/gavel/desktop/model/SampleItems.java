@@ -6,10 +6,11 @@ import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.ItemInfo;
+import org.gavel.protocol.text.Currencies;
 
 /**
  * Recognises the items that nodes offer when they have no items file. These are priced in euros. Any other item is
- * shown in the event's currency, or else in the one in which it was entered.
+ * shown in the currency in which it was entered, or else in the event's.
  */
 public final class SampleItems {
     /** The format of the sample items' prices. */
@@ -35,7 +36,7 @@ public final class SampleItems {
 
     /** Returns the format that an auction of this item would have. */
     public static MoneyFormat money(ItemInfo item) {
-        return item.currency() == null || !MoneyFormat.ofEvent().currency().isEmpty()
+        return item.currency() == null || Currencies.areSame(item.currency(), MoneyFormat.ofEvent().currency())
                 ? money(item.id(), item.title())
                 : new MoneyFormat(item.currency());
     }

@@ -15,6 +15,8 @@ import java.util.function.Function;
 import org.gavel.node.client.NextBidder;
 import org.gavel.node.client.prompts.PaperBids;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.WinnersClaim;
+import org.gavel.protocol.client.ClosingTerms;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
@@ -203,12 +205,39 @@ final class RandomCorrections {
         if (row.isSold()
                 && !corrected.contains(key(row))
                 && !evening.ledger().sale(row.saleId()).single()
-                && row.buyer().paddles().stream().noneMatch(evening.blocked::contains)) {
+                && row.buyer().paddles().stream().noneMatch(evening.blocked::contains)
+                && !claimOn(row).isBoughtAtOnce()) {
+            long amount = Math.max(row.priceCents(), claimOn(row).maximumCents()) / 100 + 30;
             evening.unchangedBy("a paper bid whose bidder backs out", () -> {
-                addToTheSheet(
-                        row, evening.onceIn(3) ? evening.nextPaddle() : ++paperPaddle, row.priceCents() / 100 + 30);
+                addToTheSheet(row, evening.onceIn(3) ? evening.nextPaddle() : ++paperPaddle, amount);
                 offerToTheNext(present(row));
             });
+        }
+    }
+
+    private ClosingTerms termsOf(ResultRow row) {
+        return evening.await(evening.house.sale(row.saleId())).closingTerms().get(row.lot());
+    }
+
+    private WinnersClaim claimOn(ResultRow row) {
+        return Optional.ofNullable(termsOf(row)).flatMap(ClosingTerms::claim).orElse(WinnersClaim.NONE);
+    }
+
+    /** Checks the first thing that happens to a lot after its close. The line has been accepted. */
+    private void checkAgainstTheClose(ResultRow before, int paddle, long cents) {
+        ResultRow after = present(before);
+        if (!before.isSold()) {
+            assertThat(after.isSold())
+                    .as("a paper bid buys an unsold lot from its reserve and its last price upwards")
+                    .isEqualTo(cents >= Math.max(termsOf(before).prices().reserveCents(), lotOf(before).priceCents()));
+        } else if (claimOn(before).isBoughtAtOnce() || cents <= before.priceCents()) {
+            assertThat(describe(after)).as("a late or low paper bid changes nothing").isEqualTo(describe(before));
+        } else if (cents <= claimOn(before).maximumCents()) {
+            assertThat(after.buyer().paddles()).as("a maximum keeps the lot").isEqualTo(before.buyer().paddles());
+            assertThat(after.priceCents()).isBetween(cents, claimOn(before).maximumCents());
+        } else {
+            assertThat(after.buyer().paddles()).as("a higher paper bid wins").contains(paddle);
+            assertThat(after.priceCents()).isEqualTo(cents);
         }
     }
 
@@ -228,8 +257,13 @@ final class RandomCorrections {
     private void addToTheSheet(ResultRow row, int paddle, long amount) {
         List<String> others = otherLots(row);
         String before = describe(row);
-        if (enterSheet(row.saleId(), row.lot() + " " + paddle + " " + amount + "\n")
-                && !before.equals(describe(present(row)))) {
+        boolean isFirst = !corrected.contains(key(row))
+                && sheets.getOrDefault(row.saleId(), "").lines().noneMatch(line -> line.startsWith(row.lot() + " "));
+        boolean isEntered = enterSheet(row.saleId(), row.lot() + " " + paddle + " " + amount + "\n");
+        if (isEntered && isFirst) {
+            checkAgainstTheClose(row, paddle, amount * 100);
+        }
+        if (isEntered && !before.equals(describe(present(row)))) {
             corrected.add(key(row));
             latest.remove(key(row));
             declined.remove(key(row));

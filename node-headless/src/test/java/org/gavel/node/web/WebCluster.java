@@ -136,7 +136,16 @@ public final class WebCluster implements AutoCloseable {
 
     /** Opens a Java client, which is closed with the cluster. */
     public GavelClient client(String clientName) throws IOException {
-        ClientSettings settings = ClientSettings.defaults(name, new Uid(new SecureRandom().nextLong() | 1), clientName)
+        return client(clientName, new Uid(new SecureRandom().nextLong() | 1));
+    }
+
+    /** Opens a client that is the same person as all others that were opened this way under this name. */
+    public GavelClient clientAs(String person) throws IOException {
+        return client(person, new Uid(person.hashCode()));
+    }
+
+    private GavelClient client(String clientName, Uid bidder) throws IOException {
+        ClientSettings settings = ClientSettings.defaults(name, bidder, clientName)
                 .withTimeoutMs(PATIENCE_MS);
         GavelClient client = GavelClient.open(bind, port, List.of(), settings, admission(), news -> {});
         clients.add(client);

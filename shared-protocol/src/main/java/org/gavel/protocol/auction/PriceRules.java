@@ -170,7 +170,7 @@ public record PriceRules(long reserveCents, long buyNowCents, long incrementCent
     }
 
     /** Returns what a maximum bids against the best bid of a rival. */
-    private long reply(long rivalCents, long maximumCents) {
+    public long reply(long rivalCents, long maximumCents) {
         return atLeastReserve(Math.min(maximumCents, rivalCents + incrementAbove(rivalCents)), maximumCents);
     }
 

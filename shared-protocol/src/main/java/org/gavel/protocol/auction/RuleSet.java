@@ -29,9 +29,14 @@ public enum RuleSet {
      * Every undo and removal replays the remaining commands under the terms of their own time. A removal covers all
      * lots that are not sold, and an undo can name the guest.
      */
-    FORMAT_19(19);
+    FORMAT_19(19),
+    /**
+     * A sold lot keeps its winner's claim against paper bids, and a premium is rounded to whole units in every currency
+     * that has no decimals.
+     */
+    FORMAT_21(21);
 
-    public static final RuleSet CURRENT = FORMAT_19;
+    public static final RuleSet CURRENT = FORMAT_21;
 
     /** The field that holds the {@link #number} in entries, snapshots and histories. */
     public static final String FIELD = "rules";

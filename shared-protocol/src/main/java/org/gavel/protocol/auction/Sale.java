@@ -215,7 +215,8 @@ final class Sale {
                 rules,
                 clock.closing(),
                 clock.closesAtMs(),
-                paddles.bills());
+                paddles.bills(),
+                rostrum.claims());
     }
 
     void restore(SaleSnapshot snapshot) {

@@ -4,8 +4,11 @@ import static org.gavel.protocol.auction.LotRejections.alreadyOver;
 import static org.gavel.protocol.auction.LotRejections.notOpen;
 import static org.gavel.protocol.auction.LotRejections.unknown;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.gavel.protocol.identity.Uid;
 
 /** Opens the lots of a sale and ends them, on a clerk's command or when their time is up. It knows the current lot. */
@@ -15,6 +18,9 @@ final class SaleRostrum {
     private final SaleClock clock;
     private final SaleTotals totals;
     private final LineRecorder recorder;
+
+    /** By lot key. A claim counts only while its lot is sold. */
+    private final Map<String, WinnersClaim> claims = new HashMap<>();
 
     /** The key of the current lot, which is the one that was last opened on its own; or empty. */
     private String front = "";
@@ -36,8 +42,17 @@ final class SaleRostrum {
         return lots.lot(number.isEmpty() ? front : number);
     }
 
+    Map<String, WinnersClaim> claims() {
+        return lots.in(LotPhase.SOLD)
+                .map(lot -> lot.lot().key())
+                .filter(claims::containsKey)
+                .collect(Collectors.toUnmodifiableMap(key -> key, claims::get));
+    }
+
     void restore(SaleSnapshot snapshot) {
         front = snapshot.front();
+        claims.clear();
+        claims.putAll(snapshot.claims());
     }
 
     // ---------------------------------------------------------------- Opening lots
@@ -213,7 +228,9 @@ final class SaleRostrum {
 
     /** Sells a lot whose buy-now price a bidder has just accepted. */
     LotState sellAtOnce(LotState lot, long timeMs, RuleSet rules) {
-        return end(lot.withEnd(timeMs), true, false, rules).lot();
+        LotState sold = end(lot.withEnd(timeMs), true, false, rules).lot();
+        claims.replace(lot.lot().key(), new WinnersClaim(0, true));
+        return sold;
     }
 
     /** Takes a lot out of the sale. Its purchases stay on the bills. */
@@ -262,6 +279,9 @@ final class SaleRostrum {
         clock.onEnded(lot);
         LotState ended = lot.withPhase(sold ? LotPhase.SOLD : LotPhase.PASSED).withoutMaximums();
         totals.addHammerPrice(ended);
+        if (sold && rules.includes(RuleSet.FORMAT_21) && terms.way() != SaleWay.LIVE && !lot.lot().hasFixedPrice()) {
+            claims.put(lot.lot().key(), new WinnersClaim(lot.maximumCents(), false));
+        }
         if (!sold && rules.includes(RuleSet.FORMAT_8)) {
             ended = ended.withMaximum(lot.maximumCents()); // A clerk may still accept it.
         }

@@ -24,6 +24,7 @@ import org.gavel.protocol.wire.MalformedException;
  * @param closesAtMs the closing time that a clerk last set, in ms since 1970; or 0. Once the sale has begun, only the
  *     ends of its lots tell when it closes.
  * @param bills see {@link Amendments#bills}
+ * @param claims by lot key, for each lot of a timed or silent sale that was sold under {@link RuleSet#FORMAT_21}
  */
 public record SaleSnapshot(
         boolean begun,
@@ -37,56 +38,13 @@ public record SaleSnapshot(
         RuleSet rules,
         List<String> closing,
         long closesAtMs,
-        Map<Integer, Integer> bills) {
+        Map<Integer, Integer> bills,
+        Map<String, WinnersClaim> claims) {
     static final int CLERKS_MAX = AuctionState.PARTICIPANTS_MAX;
     /** A number can grow when it is put in lower case. */
-    private static final int KEY_CHARS_MAX = SaleLot.NUMBER_CHARS_MAX * 4;
+    static final int KEY_CHARS_MAX = SaleLot.NUMBER_CHARS_MAX * 4;
 
-    /** Creates the state of a sale without merged bills. */
-    public SaleSnapshot(
-            boolean begun,
-            long pausedAtMs,
-            String front,
-            long bids,
-            long soldCents,
-            List<Uid> clerks,
-            boolean deskClosed,
-            List<LotState> lots,
-            RuleSet rules,
-            List<String> closing,
-            long closesAtMs) {
-        this(begun, pausedAtMs, front, bids, soldCents, clerks, deskClosed, lots, rules, closing, closesAtMs, Map.of());
-    }
-
-    /** Creates the state of a sale without a closing time. */
-    public SaleSnapshot(
-            boolean begun,
-            long pausedAtMs,
-            String front,
-            long bids,
-            long soldCents,
-            List<Uid> clerks,
-            boolean deskClosed,
-            List<LotState> lots,
-            RuleSet rules,
-            List<String> closing) {
-        this(begun, pausedAtMs, front, bids, soldCents, clerks, deskClosed, lots, rules, closing, 0);
-    }
-
-    /** Creates the state of a sale under the rules of log format 7. */
-    public SaleSnapshot(
-            boolean begun,
-            long pausedAtMs,
-            String front,
-            long bids,
-            long soldCents,
-            List<Uid> clerks,
-            boolean deskClosed,
-            List<LotState> lots) {
-        this(begun, pausedAtMs, front, bids, soldCents, clerks, deskClosed, lots, RuleSet.FORMAT_7, List.of());
-    }
-
-    /** Returns what is kept of a finished sale, to which no rules apply any more. */
+    /** Returns what is kept of a finished sale. Its rules are named only if they affect the bills. */
     SaleSnapshot asRecord() {
         return new SaleSnapshot(
                 begun,
@@ -101,8 +59,11 @@ public record SaleSnapshot(
                                 .withoutMaximums()
                                 .withLot(lot.lot().asRecord(rules)))
                         .toList(),
-                RuleSet.FORMAT_7,
-                List.of());
+                rules.includes(RuleSet.FORMAT_21) ? rules : RuleSet.FORMAT_7,
+                List.of(),
+                0,
+                Map.of(),
+                claims);
     }
 
     JsonObject toJson() {
@@ -129,6 +90,8 @@ public record SaleSnapshot(
                 closesAtMs == 0 ? null : closesAtMs,
                 "bills",
                 Amendments.billsToJson(bills),
+                WinnersClaim.FIELD,
+                WinnersClaim.toJson(claims),
                 "lots",
                 Json.array(lots, LotState::toJson));
     }
@@ -146,6 +109,7 @@ public record SaleSnapshot(
                 RuleSet.fromJson(json),
                 json.list("closing", SaleWord.LOTS_MAX, one -> one.text("lot", KEY_CHARS_MAX)),
                 json.numberOr("closesAtMs", 0L),
-                Amendments.billsFromJson(json));
+                Amendments.billsFromJson(json),
+                WinnersClaim.fromJson(json));
     }
 }

@@ -5,13 +5,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.AuctionSnapshot;
-import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleSnapshot;
@@ -19,6 +18,7 @@ import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.view.LotInfoCache;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.seal.Operators;
 import org.gavel.protocol.text.LotNumbers;
 import org.gavel.protocol.wire.Worded;
 
@@ -43,8 +43,9 @@ import org.gavel.protocol.wire.Worded;
  *     gives away a maximum, so show it only to a clerk who is about to accept that lot.
  * @param terms the terms with which the sale was created, or null if this record does not come from a cluster
  * @param plannedCloseMs the closing time of a sale that has not begun, in ms since 1970; or null. See {@link #closing}.
- * @param boughtAtOnce the numbers of the lots that were sold at their buy-now price while it was offered
+ * @param closingTerms for those who may be a clerk, the terms that a paper bid meets, by lot number; otherwise empty
  * @param listed for a clerk, the lots as they were entered, with their reserves and increments; otherwise empty
+ * @param rules the version of the rules under which the sale runs or has ended
  */
 public record SaleInfo(
         String saleId,
@@ -64,57 +65,17 @@ public record SaleInfo(
         @JsonAdapter(NotInJson.class) Map<String, Long> acceptPrices,
         @JsonAdapter(NotInJson.class) SaleTerms terms,
         Long plannedCloseMs,
-        @JsonAdapter(NotInJson.class) Set<String> boughtAtOnce,
-        @JsonAdapter(NotInJson.class) List<SaleLot> listed) {
+        @JsonAdapter(NotInJson.class) Map<String, ClosingTerms> closingTerms,
+        @JsonAdapter(NotInJson.class) List<SaleLot> listed,
+        @JsonAdapter(NotInJson.class) RuleSet rules) {
     public SaleInfo {
         acceptPrices = acceptPrices == null ? Map.of() : acceptPrices;
-        boughtAtOnce = boughtAtOnce == null ? Set.of() : boughtAtOnce;
+        closingTerms = closingTerms == null ? Map.of() : closingTerms;
+        rules = rules == null ? RuleSet.CURRENT : rules;
         listed = listed == null ? List.of() : listed;
     }
 
-    /** Creates a sale that does not show how its lots were entered. */
-    public SaleInfo(
-            String saleId,
-            String title,
-            String way,
-            String state,
-            long seq,
-            long timeMs,
-            String front,
-            int premiumPermille,
-            String currency,
-            List<String> clerks,
-            String you,
-            List<LotInfo> lots,
-            List<BidderInfo> bidders,
-            boolean deskClosed,
-            Map<String, Long> acceptPrices,
-            SaleTerms terms,
-            Long plannedCloseMs,
-            Set<String> boughtAtOnce) {
-        this(
-                saleId,
-                title,
-                way,
-                state,
-                seq,
-                timeMs,
-                front,
-                premiumPermille,
-                currency,
-                clerks,
-                you,
-                lots,
-                bidders,
-                deskClosed,
-                acceptPrices,
-                terms,
-                plannedCloseMs,
-                boughtAtOnce,
-                List.of());
-    }
-
-    /** Creates a sale in which no lot was bought at once. */
+    /** Creates a sale that shows no secret terms. */
     public SaleInfo(
             String saleId,
             String title,
@@ -151,7 +112,9 @@ public record SaleInfo(
                 acceptPrices,
                 terms,
                 plannedCloseMs,
-                Set.of());
+                Map.of(),
+                List.of(),
+                RuleSet.CURRENT);
     }
 
     /** Creates a sale without a planned closing time. */
@@ -259,7 +222,7 @@ public record SaleInfo(
                 false);
     }
 
-    public static SaleInfo of(AuctionSnapshot auction, long seq, long timeMs, Uid you, LotInfoCache known) {
+    public static SaleInfo of(AuctionSnapshot auction, long seq, long timeMs, Uid you, Operators operators, LotInfoCache known) {
         SaleSnapshot sale = auction.sale();
         SaleTerms terms = auction.terms().item().sale();
         Map<Uid, Participant> bidders = new HashMap<>();
@@ -275,6 +238,8 @@ public record SaleInfo(
                 .map(Uid::toString)
                 .distinct()
                 .toList();
+        boolean isClerk = clerks.contains(you.toString());
+        boolean mayBeClerk = isClerk || (operators.exist() ? operators.mayOperate() : !sale.deskClosed());
         return new SaleInfo(
                 auction.terms().auctionId(),
                 auction.terms().item().title(),
@@ -297,26 +262,12 @@ public record SaleInfo(
                                 sale.bills().get(one.paddle())))
                         .toList(),
                 sale.deskClosed(),
-                clerks.contains(you.toString()) ? acceptPrices(sale) : Map.of(),
+                isClerk ? acceptPrices(sale) : Map.of(),
                 terms,
                 phase == SalePhase.PREPARED && sale.closesAtMs() != 0 ? sale.closesAtMs() : null,
-                terms.way() == SaleWay.LIVE ? Set.of() : boughtAtOnce(sale),
-                clerks.contains(you.toString())
-                        ? sale.lots().stream().map(LotState::lot).toList()
-                        : List.of());
-    }
-
-    /**
-     * The offer ends with a bid that meets the reserve, so a lot with such a runner-up has reached its price by bids.
-     */
-    private static Set<String> boughtAtOnce(SaleSnapshot sale) {
-        return sale.lots().stream()
-                .filter(lot -> lot.phase() == LotPhase.SOLD
-                        && lot.lot().buyNowCents() != 0
-                        && lot.lot().buyNowCents() == lot.standing().priceCents()
-                        && lot.runnerUp().amountCents() < Math.max(1, lot.lot().reserveCents()))
-                .map(lot -> lot.lot().number())
-                .collect(Collectors.toUnmodifiableSet());
+                mayBeClerk ? ClosingTerms.of(sale, terms, phase == SalePhase.FINISHED) : Map.of(),
+                isClerk ? sale.lots().stream().map(LotState::lot).toList() : List.of(),
+                sale.rules());
     }
 
     private static Map<String, Long> acceptPrices(SaleSnapshot sale) {
@@ -368,8 +319,9 @@ public record SaleInfo(
                 acceptPrices,
                 terms,
                 plannedCloseMs,
-                boughtAtOnce,
-                listed);
+                closingTerms,
+                listed,
+                rules);
     }
 
     /** Returns the {@link #state} as a constant. */

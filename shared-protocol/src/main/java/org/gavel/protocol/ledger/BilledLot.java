@@ -94,7 +94,7 @@ record BilledLot(SaleResult sale, SaleResult.Lot lot, List<LedgerEntry> entries)
     }
 
     private long premiumCents(long priceCents) {
-        return lot.fixedPrice() ? 0 : Amount.premiumCents(priceCents, sale.premiumPermille(), sale.currency());
+        return lot.fixedPrice() ? 0 : sale.premiumCents(priceCents);
     }
 
     /** Returns the guest who collected the lot last, whether or not it is still theirs. */

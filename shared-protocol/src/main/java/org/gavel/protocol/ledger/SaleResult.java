@@ -1,12 +1,15 @@
 package org.gavel.protocol.ledger;
 
 import java.util.List;
+import org.gavel.protocol.auction.SaleTerms;
 
 /**
  * The state of one sale or single auction, running or finished, as the input of the {@link Ledger}.
  *
  * @param single true for a single auction, whose only lot has the item's ID as its number
  * @param bidders everybody who has a paddle in the sale; buyers and runners-up need not be repeated here
+ * @param keepsCents true if a version before 0.10 has billed this sale with a premium in hundredths, although its
+ *     currency has no decimals
  */
 public record SaleResult(
         String saleId,
@@ -16,7 +19,8 @@ public record SaleResult(
         boolean single,
         boolean finished,
         List<Bidder> bidders,
-        List<Lot> lots) {
+        List<Lot> lots,
+        boolean keepsCents) {
     /** What the sale's log says about a lot. */
     public enum State {
         WAITING,
@@ -142,5 +146,25 @@ public record SaleResult(
     public SaleResult {
         bidders = List.copyOf(bidders);
         lots = List.copyOf(lots);
+    }
+
+    /** Creates a result whose premium is rounded to the smallest unit of its currency. */
+    public SaleResult(
+            String saleId,
+            String title,
+            String currency,
+            int premiumPermille,
+            boolean single,
+            boolean finished,
+            List<Bidder> bidders,
+            List<Lot> lots) {
+        this(saleId, title, currency, premiumPermille, single, finished, bidders, lots, false);
+    }
+
+    /** Returns the buyer's premium on a price of this sale. */
+    long premiumCents(long priceCents) {
+        return keepsCents
+                ? SaleTerms.premiumCents(priceCents, premiumPermille)
+                : Amount.premiumCents(priceCents, premiumPermille, currency);
     }
 }

@@ -7,6 +7,7 @@ import org.gavel.protocol.client.ClosingTime;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.view.LotInfoCache;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.seal.Operators;
 import org.junit.jupiter.api.Test;
 
 /** Tests a silent sale's closing time. The room also applies each command to a replica restored from a snapshot. */
@@ -30,7 +31,7 @@ class ClosingTimeTest {
 
     /** Returns the minutes after eight at which the first and the last lot close, for a reader with this clock. */
     private List<Long> shown(long nowMinutes) {
-        ClosingTime closing = SaleInfo.of(room.state.snapshot(), 0, room.timeMs, BiddingRoom.CLERK, new LotInfoCache())
+        ClosingTime closing = SaleInfo.of(room.state.snapshot(), 0, room.timeMs, BiddingRoom.CLERK, Operators.NONE, new LotInfoCache())
                 .closing(EIGHT_PM + nowMinutes * MINUTE)
                 .orElseThrow();
         return List.of((closing.firstAtMs() - EIGHT_PM) / MINUTE, (closing.lastAtMs() - EIGHT_PM) / MINUTE);

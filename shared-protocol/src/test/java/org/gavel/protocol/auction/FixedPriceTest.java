@@ -10,6 +10,7 @@ import org.gavel.protocol.client.view.LotInfoCache;
 import org.gavel.protocol.client.view.SaleResults;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.seal.Operators;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -37,7 +38,7 @@ class FixedPriceTest {
     }
 
     private static SaleResult result(AuctionSnapshot snapshot) {
-        return SaleResults.of(SaleInfo.of(snapshot, 0, 0, BiddingRoom.CLERK, new LotInfoCache()));
+        return SaleResults.of(SaleInfo.of(snapshot, 0, 0, BiddingRoom.CLERK, Operators.NONE, new LotInfoCache()));
     }
 
     private static List<String> billed(AuctionSnapshot snapshot) {

@@ -31,7 +31,7 @@ final class PaperBidsDialog {
         FormDialog form = new FormDialog(
                 ID,
                 "Enter paper bids",
-                "Type the highest bid of each sheet. It wins its lot if it is above the price at the close.",
+                "Type the highest bid of each sheet. It counts as if it had been placed just before the close.",
                 WIDTH_EM);
         TextArea typed = form.area("lines", "One line for each: lot, paddle and amount, such as 12 17 130", text, ROWS);
         Label preview = form.note("preview");
@@ -69,7 +69,7 @@ final class PaperBidsDialog {
                     List<Change> changes = new ArrayList<>(bids.changes());
                     changes.addAll(bids.losingBids(ledger));
                     return house.recordAll(changes, PaperBids.REASON)
-                            .thenApply(after -> bids.changes().size());
+                            .thenApply(after -> bids.with(PaperBids.Effect.WINS).size());
                 })
                 .whenCompleteAsync(
                         (count, failure) -> {

@@ -21,7 +21,7 @@ public final class CancelCommand extends EntryCommand {
     @Parameters(paramLabel = "AUCTION", description = "the sale's ID")
     String sale;
 
-    @Option(names = "--yes", description = "do not ask; scripts are never asked")
+    @Option(names = "--yes", description = "cancel without asking")
     boolean yes;
 
     @Override
@@ -31,7 +31,7 @@ public final class CancelCommand extends EntryCommand {
             await(house.sale(sale)); // The cluster's refusal lets the caller resolve a title or suggest an ID.
         }
         SaleResult chosen = before.sale(sale);
-        if (!yes && !before.isCancelled(chosen.saleId()) && Question.isWelcome(context)) {
+        if (!yes && !before.isCancelled(chosen.saleId())) {
             long sold = before.rows(chosen.saleId()).stream()
                     .filter(ResultRow::isSold)
                     .count();

@@ -122,10 +122,10 @@ public final class CheckoutCommand extends EntryCommand {
         return ExitCode.DONE;
     }
 
-    /** Asks a person about a doubtful payment. Without a question, it prints how to reverse the payment. */
+    /** Asks about a doubtful payment. With {@code --yes}, it prints how to reverse the payment instead. */
     private Ledger recordPayment(AuctionHouse house, Ledger ledger, Change payment) {
         String doubts = String.join(" ", PaymentDoubts.before(ledger, payment));
-        boolean asks = !doubts.isEmpty() && !files.yes && Question.isWelcome(context);
+        boolean asks = !doubts.isEmpty() && !files.yes;
         if (asks) {
             Question.ask(context, PlainText.line(doubts), PaymentDoubts.question(payment));
         }

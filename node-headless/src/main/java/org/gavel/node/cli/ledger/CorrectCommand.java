@@ -18,6 +18,7 @@ import org.gavel.node.text.SavedText;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.ClosingTerms;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Change;
@@ -129,7 +130,7 @@ public final class CorrectCommand extends EntryCommand {
             throw CliException.usage("nothing was recorded; correct " + SystemText.name(paper) + " and try again");
         }
         bids.lines().forEach(line -> notice(line.sentence()));
-        confirm(bids.doubts());
+        confirm(bids.doubts(), bids.mayUndersell());
         reason = reason.isBlank() ? PaperBids.REASON : reason;
         Ledger after = await(house.ledger());
         // Another desk may have entered a higher bid while the question was open.
@@ -163,17 +164,24 @@ public final class CorrectCommand extends EntryCommand {
     private Change change(AuctionHouse house, Ledger ledger, ResultRow row) {
         if (runnerUp || nextBidder) {
             Change sale = toNextBidder(house, ledger, row);
-            LotInfo lot = await(house.sale(row.saleId())
-                    .thenApply(info -> info.lot(row.lot()))
-                    .exceptionally(failure -> null));
-            confirm(CorrectionDoubts.beforeRunnerUp(ledger, row, sale, lot, AmountNotation.TERMINAL));
+            SaleInfo info = await(house.sale(row.saleId()).exceptionally(failure -> null));
+            LotInfo lot = info == null ? null : info.lot(row.lot());
+            confirm(
+                    CorrectionDoubts.beforeRunnerUp(ledger, row, sale, lot, AmountNotation.TERMINAL),
+                    lot != null && mayMissReserve(sale, lot, info.closingTerms().get(lot.lot())));
             return sale;
         }
         Change correction = voided
                 ? ledger.changes().voidSale(row.saleId(), row.lot())
                 : ledger.changes().correct(row.saleId(), row.lot(), paddle, guest, priceCents);
-        confirm(CorrectionDoubts.before(ledger, row, correction, AmountNotation.TERMINAL));
+        confirm(CorrectionDoubts.before(ledger, row, correction, AmountNotation.TERMINAL), false);
         return correction;
+    }
+
+    private static boolean mayMissReserve(Change change, LotInfo lot, ClosingTerms terms) {
+        return lot.reserveMet() != null
+                && change instanceof Change.Correction sale
+                && (terms == null || sale.priceCents() < terms.prices().reserveCents());
     }
 
     private Change toNextBidder(AuctionHouse house, Ledger ledger, ResultRow row) {
@@ -193,11 +201,12 @@ public final class CorrectCommand extends EntryCommand {
                 .orElseGet(() -> ledger.changes().sellToRunnerUp(row.saleId(), row.lot()));
     }
 
-    private void confirm(List<String> doubts) {
+    /** A script gets a warning, unless the lot may sell for less than its owner has asked or a guest has offered. */
+    private void confirm(List<String> doubts, boolean mayUndersell) {
         if (yes || doubts.isEmpty()) {
             return;
         }
-        if (Question.isWelcome(context)) {
+        if (mayUndersell || Question.isWelcome(context)) {
             Question.ask(context, PlainText.line(String.join(" ", doubts)), CorrectionDoubts.QUESTION);
         } else {
             doubts.forEach(this::notice);
@@ -222,7 +231,7 @@ public final class CorrectCommand extends EntryCommand {
                     options.as() + " is not a clerk of " + row.saleId() + "; ask a clerk to put the lot up again");
         }
         if (row.isSold()) {
-            confirm(CorrectionDoubts.aboutTakingAway(ledger, row));
+            confirm(CorrectionDoubts.aboutTakingAway(ledger, row), false);
             recordAndShow(house, ledger.changes().voidSale(row.saleId(), row.lot()));
         }
         BidResult result = await(house.say(row.saleId(), SaleWord.reoffer(row.lot(), reason.strip())));

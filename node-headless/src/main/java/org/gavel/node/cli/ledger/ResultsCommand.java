@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
             "Examples:",
             "  gavel-node results",
             "  gavel-node results --totals",
-            "  gavel-node results --premium 10 --save results.xlsx --bills bills.html"
+            "  gavel-node results --save results.xlsx --bills bills.html"
         })
 public final class ResultsCommand extends PersonalCommand {
     @Parameters(paramLabel = "AUCTION", arity = "0..1", description = "show only this sale")
@@ -76,7 +76,12 @@ public final class ResultsCommand extends PersonalCommand {
         if (totals && sale != null) {
             throw CliException.usage("payments belong to the whole event; use --totals without a sale");
         }
-        Ledger ledger = await(house.ledger()).withSinglePremium(premiumPermille);
+        Ledger charged = await(house.ledger());
+        Ledger ledger = charged.withSinglePremium(premiumPermille);
+        if (bills != null && !ledger.rows().equals(charged.rows())) {
+            throw CliException.usage("these bills would differ from the checkout, which does not charge --premium. Leave"
+                    + " --premium out; to charge one, add it to each bill with 'charge'.");
+        }
         completeness.note(sale == null || bills != null ? ledger.gaps() : ledger.gapsOf(sale));
         if (sale != null
                 && ledger.sales().stream().noneMatch(one -> one.saleId().equals(sale))) {

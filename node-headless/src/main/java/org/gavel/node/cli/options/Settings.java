@@ -85,6 +85,7 @@ public final class Settings implements IDefaultValueProvider {
      */
     private static final Set<String> OTHER_MEANING = Set.of(
             "sell --name",
+            "results --premium",
             "ledger --title",
             "edit --title",
             "edit --start-price",

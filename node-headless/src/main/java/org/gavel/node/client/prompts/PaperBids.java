@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -11,6 +12,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.WinnersClaim;
+import org.gavel.protocol.client.ClosingTerms;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Change;
@@ -24,7 +27,8 @@ import org.gavel.protocol.text.Digits;
 
 /**
  * Compares the bids on paper sheets that were collected after the close with a sale's results. Each line has a lot, a
- * paddle and an amount. A paper bid wins its lot if it is the highest, and the earlier bid wins a tie.
+ * paddle and an amount. A paper bid counts as if it had been placed just before the close: it must reach the reserve,
+ * the winner's maximum answers it, and it comes too late for a lot that was bought at once. The earlier bid wins a tie.
  *
  * <p>A line that is on record is not entered again, whatever has become of its lot. It competes only with a new line
  * that would win the lot, and only while its bidder could still get the lot.
@@ -57,10 +61,45 @@ public record PaperBids(List<Line> lines) {
      * @param sentence says what the line does, or what is wrong with it
      * @param doubts the reasons to look at a winning line again
      * @param change the correction of a winning line, the note of a losing one that is a valid bid, or else null
+     * @param answer the higher price with which the winner's maximum answers a losing line, or null
+     * @param mayUndersell true if the line wins, but may have lost against terms that are not known
      */
-    public record Line(int number, Effect effect, String sentence, List<String> doubts, Change change) {}
+    public record Line(int number, Effect effect, String sentence, List<String> doubts, Change change, Change answer, boolean mayUndersell) {
+        /** Creates a line that changes no result. */
+        Line(int number, Effect effect, String sentence, Change note) {
+            this(number, effect, sentence, List.of(), note, null, false);
+        }
+    }
 
-    private record Offer(int number, ResultRow row, LotInfo lot, int paddle, long cents, boolean isRecorded) {
+    /** The terms are empty if this client may not know them. */
+    private record Offer(
+            int number, ResultRow row, LotInfo lot, Optional<ClosingTerms> terms, int paddle, long cents, boolean isRecorded) {
+        boolean isHeldByWinner() {
+            return row.isSold() && row.hammer() != null && row.buyer().equals(row.hammerBuyer());
+        }
+
+        /** A claim lapses once the lot has another buyer at another price. A mistyped paddle leaves it standing. */
+        Optional<WinnersClaim> claim() {
+            return isHeldByWinner() || row.isSold() && row.hammer() != null && row.priceCents() == row.hammer().priceCents() ? terms.flatMap(ClosingTerms::claim) : Optional.of(WinnersClaim.NONE);
+        }
+
+        boolean isTooLate() {
+            return claim().filter(WinnersClaim::isBoughtAtOnce).isPresent();
+        }
+
+        /** Whoever has sold a lot below its reserve has waived the reserve. */
+        boolean isBelowReserve() {
+            return !row.isSold() && terms.filter(it -> cents < it.prices().reserveCents()).isPresent();
+        }
+
+        long winnersMaximumCents() {
+            return claim().map(WinnersClaim::maximumCents).orElse(0L);
+        }
+
+        boolean isWinnersOwn(Ledger ledger) {
+            return row.isSold() && ledger.guests(paddle).equals(List.of(row.buyer()));
+        }
+
         boolean isBelowStart() {
             return lot.bids() == 0 && cents < lot.priceCents();
         }
@@ -115,7 +154,7 @@ public record PaperBids(List<Line> lines) {
 
     /** Returns the highest of a lot's lines that compete, or null if no new one beats the result. */
     private static Offer best(List<Offer> ofLot, Ledger ledger) {
-        if (ofLot.stream().allMatch(offer -> offer.isRecorded || offer.isBelowStart() || offer.isTooLow())) {
+        if (ofLot.stream().allMatch(offer -> offer.isRecorded || offer.isBelowStart() || offer.isTooLow() || offer.isBelowReserve())) {
             return null;
         }
         List<SecondChances.Offer> ranking = ofLot.stream().anyMatch(Offer::isRecorded)
@@ -134,7 +173,7 @@ public record PaperBids(List<Line> lines) {
     }
 
     private static Line mistake(int number, String message) {
-        return new Line(number, Effect.MISTAKE, "line " + number + ": " + message, List.of(), null);
+        return new Line(number, Effect.MISTAKE, "line " + number + ": " + message, null);
     }
 
     private static Offer offer(
@@ -159,7 +198,7 @@ public record PaperBids(List<Line> lines) {
             throw new IllegalArgumentException("'" + amount + "' may be two amounts; give one, such as 1250 or 12.50");
         }
         long cents = notation.parse(amount, row.currency());
-        Offer offer = new Offer(number, row, lot, paddle, cents, recorded.contains(row, paddle, cents));
+        Offer offer = new Offer(number, row, lot, Optional.ofNullable(sale.closingTerms().get(lot.lot())), paddle, cents, recorded.contains(row, paddle, cents));
         if (!offer.isRecorded) {
             requireClosed(offer);
             offer.correction(ledger); // The ledger may have an objection of its own.
@@ -188,7 +227,6 @@ public record PaperBids(List<Line> lines) {
                 Effect.REPEATED,
                 offer.words(ledger, notation) + " was entered before, and changes nothing"
                         + (isHigher ? "; if it should win, correct that lot by itself" : ""),
-                List.of(),
                 null);
     }
 
@@ -202,6 +240,10 @@ public record PaperBids(List<Line> lines) {
             loss = "is below the start price of " + notation.billed(offer.lot.priceCents(), row.currency());
         } else if (offer.isTooLow()) {
             loss = "is below the highest bid of " + notation.billed(offer.lot.priceCents(), row.currency());
+        } else if (offer.isBelowReserve()) {
+            loss = "is below the reserve";
+        } else if (offer.isTooLate()) {
+            loss = "comes too late, because " + row.buyer().label() + " bought the lot at its buy-now price";
         } else if (best != offer) {
             loss = best == null ? "is not new" : "does not beat line " + best.number;
         }
@@ -212,50 +254,64 @@ public record PaperBids(List<Line> lines) {
         if (!loss.isEmpty()) {
             Change bid =
                     offer.isBelowStart() ? null : RecordedBids.asBid(change).orElseThrow();
-            return new Line(offer.number, Effect.LOSES, offer.words(ledger, notation) + " " + loss, List.of(), bid);
+            return new Line(offer.number, Effect.LOSES, offer.words(ledger, notation) + " " + loss, bid);
+        }
+        if (offer.isHeldByWinner() && offer.cents <= offer.winnersMaximumCents() && !offer.isWinnersOwn(ledger)) {
+            return answered(offer, ledger, notation);
         }
         List<String> doubts = new ArrayList<>(CorrectionDoubts.before(ledger, row, change, notation));
-        aboutTheWinner(offer, ledger, sale).ifPresent(doubts::add);
+        Optional<String> unknown = aboutTheTerms(offer, sale);
+        unknown.ifPresent(doubts::add);
+        if (offer.isHeldByWinner() && offer.isWinnersOwn(ledger)) {
+            doubts.add("Lot " + row.lot() + " already belongs to " + row.buyer().label() + ", who would bid against their own price.");
+        }
         if (!row.isSold()
                 && offer.cents >= CorrectionDoubts.EXTRA_ZERO * offer.lot.priceCents()
                 && offer.lot.priceCents() > 0) {
             doubts.add("That is at least ten times the price at which lot " + row.lot() + " closed.");
         }
-        if (Boolean.FALSE.equals(offer.lot.reserveMet())) {
-            doubts.add("Lot " + row.lot() + " has a reserve that this bid may not reach; check your list of lots.");
-        }
-        if (row.isSold() && ledger.bills(row.buyer()).stream().anyMatch(bill -> bill.paidCents() > 0)) {
-            doubts.add(row.buyer().label() + " has already been to the checkout.");
-        }
+        aboutTheCheckout(row, ledger).ifPresent(doubts::add);
         String instead = row.isSold() ? " instead of " + row.buyer().label() : "";
-        return new Line(offer.number, Effect.WINS, offer.words(ledger, notation) + " wins" + instead, doubts, change);
+        return new Line(offer.number, Effect.WINS, offer.words(ledger, notation) + " wins" + instead, doubts, change, null, unknown.isPresent());
     }
 
-    /**
-     * Returns the reason why the winner at the close may have the better claim. A maximum is secret, and a sold lot
-     * forgets it, so every winner of a sale with maxima may have had a higher one.
-     */
-    private static Optional<String> aboutTheWinner(Offer offer, Ledger ledger, SaleInfo sale) {
+    private static Line answered(Offer offer, Ledger ledger, AmountNotation notation) {
         ResultRow row = offer.row;
-        if (!row.isSold() || row.hammer() == null) {
-            return Optional.empty();
+        long priceCents = offer.terms.orElseThrow().prices().reply(offer.cents, offer.winnersMaximumCents());
+        return new Line(
+                offer.number,
+                Effect.LOSES,
+                offer.words(ledger, notation) + " does not beat the maximum of " + row.buyer().label()
+                        + ", who now pays " + notation.billed(priceCents, row.currency()),
+                aboutTheCheckout(row, ledger).stream().toList(),
+                RecordedBids.asBid(offer.correction(ledger)).orElseThrow(),
+                ledger.changes().correct(row.saleId(), row.lot(), null, null, priceCents), false);
+    }
+
+    private static Optional<String> aboutTheCheckout(ResultRow row, Ledger ledger) {
+        return row.isSold() && ledger.bills(row.buyer()).stream().anyMatch(bill -> bill.paidCents() > 0)
+                ? Optional.of(row.buyer().label() + " has already been to the checkout.")
+                : Optional.empty();
+    }
+
+    /** Returns the reason why a winning line may not have won before the close. */
+    private static Optional<String> aboutTheTerms(Offer offer, SaleInfo sale) {
+        ResultRow row = offer.row;
+        if (!row.isSold()) {
+            return offer.terms.isEmpty() && Boolean.FALSE.equals(offer.lot.reserveMet())
+                    ? Optional.of("Lot " + row.lot() + " has a reserve that this bid may not reach; check your list of lots.")
+                    : Optional.empty();
         }
         String winner = row.buyer().label();
-        if (sale.boughtAtOnce().contains(offer.lot.lot())
-                && row.priceCents() == row.hammer().priceCents()) {
-            return Optional.of(
-                    "Lot " + row.lot() + " went to " + winner + " at its buy-now price, which ends the bidding.");
+        if (!offer.isHeldByWinner() && offer.cents <= offer.winnersMaximumCents()) {
+            return Optional.of("Lot " + row.lot() + " was won with a maximum that beats this bid, and was then moved to "
+                    + winner + "; check whose maximum it was.");
         }
-        if (row.isChangedSinceClose()) {
-            return Optional.empty();
-        }
-        if (ledger.guests(offer.paddle).equals(List.of(row.buyer()))) {
-            return Optional.of(
-                    "Lot " + row.lot() + " already belongs to " + winner + ", who would bid against their own price.");
-        }
-        return sale.takesMaximums()
+        return sale.takesMaximums() && offer.claim().isEmpty()
                 ? Optional.of("On lot " + row.lot() + ", " + winner
-                        + " may have had a higher maximum, which Gavel keeps secret; check with the guest.")
+                        + " may have had a higher maximum or used the buy-now price, which "
+                        + (offer.terms.isEmpty() ? "only the sale's clerks can know" : "an earlier version has not kept")
+                        + "; check with the guest.")
                 : Optional.empty();
     }
 
@@ -269,9 +325,17 @@ public record PaperBids(List<Line> lines) {
         return lines.stream().flatMap(line -> line.doubts().stream()).toList();
     }
 
+    /** Returns true if somebody has to answer the doubts, even in a script. */
+    public boolean mayUndersell() {
+        return lines.stream().anyMatch(Line::mayUndersell);
+    }
+
     /** Returns the corrections to record. */
     public List<Change> changes() {
-        return with(Effect.WINS).stream().map(Line::change).toList();
+        return lines.stream()
+                .map(line -> line.effect == Effect.WINS ? line.change : line.answer)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** Returns the losing bids that are not on record yet, which count if a buyer backs out. */

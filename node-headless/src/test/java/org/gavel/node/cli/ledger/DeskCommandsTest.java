@@ -127,7 +127,7 @@ class DeskCommandsTest {
                         "70.00 EUR by paddle 6 wins instead of paddle 4",
                         "70.00 EUR by paddle 7 does not beat line 2",
                         "is below the start price of 5.00 EUR",
-                        "Lot 2 has a reserve");
+                        "120.50 EUR by paddle 5 wins");
         assertThat(desk.run("correct fair-1 --paper @paper.csv")).doesNotContain("entry", "wins");
         assertThat(desk.run("results --totals")).startsWith("Raised 190.50 EUR");
 
@@ -259,7 +259,7 @@ class DeskCommandsTest {
     void shouldCancelASaleInWhichATicketWasSold() throws IOException {
         sellATicket();
 
-        desk.run("cancel fair-1");
+        desk.run("cancel fair-1 --yes");
 
         assertThat(desk.run("sale fair-1 --json")).contains("\"state\":\"finished\"");
         assertThat(desk.run("checkout")).contains("no bills");
@@ -270,12 +270,12 @@ class DeskCommandsTest {
     void shouldCancelASaleAtAnyStageAndMakeRoomForAnother(String before) {
         clerk(before.isEmpty() ? new String[0] : before.split(","));
 
-        assertThat(desk.run("cancel fair-1 --json")).contains("\"kind\":\"cancellation\"");
+        assertThat(desk.run("cancel fair-1 --json --yes")).contains("\"kind\":\"cancellation\"");
 
         assertThat(desk.run("results")).doesNotContain("Lamp", "fair-1");
         assertThat(desk.run(ExitCode.REFUSED, "cancel fair-1")).contains("already cancelled");
         desk.run("sell @lots.csv --way timed --each 1m --name second --currency EUR");
-        desk.run("cancel second");
+        desk.run("cancel second --yes");
         assertThat(desk.run("sale second-2 --json"))
                 .contains("\"state\":\"finished\"")
                 .doesNotContain("\"sold\"");
@@ -286,7 +286,7 @@ class DeskCommandsTest {
         sellTheLamp();
         desk.run("checkout 4 --paid cash");
 
-        assertThat(desk.run("cancel fair-1")).contains("A refund of 60.00 EUR is due to paddle 4.");
+        assertThat(desk.run("cancel fair-1 --yes")).contains("A refund of 60.00 EUR is due to paddle 4.");
 
         desk.run("ledger --reverse 2");
         assertThat(desk.run("checkout 4")).contains("Total 60.00 EUR: paid");

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the questions and warnings that follow a likely slip at the checkout, against simulated nodes. */
 class DeskSlipsTest {
+    private static final int USAGE = 2;
     private static final int REFUSED = 4;
 
     @TempDir
@@ -25,7 +26,7 @@ class DeskSlipsTest {
         desk = new Terminal(5, folder);
         Files.writeString(
                 folder.resolve("lots.csv"),
-                "lot,title,start price,buy now,seller\n1,Lamp,10,50,7\n2,Sofa,20,,Di Voss\n3,Cake,5,,\n");
+                "lot,title,start price,buy now,seller,reserve\n1,Lamp,10,50,7,\n2,Sofa,20,,Di Voss,\n3,Cake,5,,,\n4,Clock,10,,,300\n");
         desk.run("sell @lots.csv --way silent --each 1h --name fair");
         Stream.of("#1 4 buy", "#2 5 max 200", "close all").forEach(line -> desk.run("clerk fair-1 " + line));
         desk.world.run(5_000);
@@ -42,13 +43,22 @@ class DeskSlipsTest {
     }
 
     @Test
-    void shouldWarnAScriptOfAnOverpaymentAndOfARefund() {
-        assertThat(desk.run("checkout 4 --paid cash --amount 500 --json"))
+    void shouldRequireYesOfAScriptForAnOverpaymentAndARefund() {
+        assertThat(desk.run(USAGE, "checkout 4 --paid cash --amount 500")).contains("450.00 too much", "--yes");
+        assertThat(desk.run("ledger")).contains("no entries");
+        assertThat(desk.run("checkout 4 --paid cash --amount 500 --json --yes"))
                 .contains("\"dueCents\":-45000", "owes 50.00, so 500.00 is 450.00 too much", "'ledger --reverse 1'");
         assertThat(desk.program.out).hasSize(1);
 
-        assertThat(desk.run("checkout 4 --paid cash --amount 50"))
+        assertThat(desk.run(USAGE, "checkout 4 --paid cash --amount 50")).contains("refund", "--yes");
+        assertThat(desk.run("checkout 4 --paid cash --amount 50 --yes"))
                 .contains("50.00 is booked as a refund", "'ledger --reverse 2'");
+    }
+
+    @Test
+    void shouldRequireYesOfAScriptToCancelASale() {
+        assertThat(desk.run(USAGE, "cancel fair-1")).contains("2 sold lots", "--yes");
+        assertThat(desk.run("ledger")).contains("no entries");
     }
 
     @Test
@@ -76,11 +86,11 @@ class DeskSlipsTest {
     }
 
     @Test
-    void shouldDoubtAPaperBidOnALotBoughtAtOnceAfterItsBuyerWasCorrected() throws IOException {
+    void shouldLetAPaperBidLoseOnALotBoughtAtOnceAfterItsBuyerWasCorrected() throws IOException {
         desk.run("correct fair-1/1 --paddle 5");
-        answer("no");
 
-        assertThat(enterOnPaper(REFUSED, "1 6 50.01")).contains("buy-now price");
+        assertThat(enterOnPaper(0, "1 6 50.01")).contains("comes too late", "buy-now price");
+        assertThat(result("1")).contains("\"paddle\":5", "\"priceCents\":5000");
     }
 
     @Test
@@ -93,24 +103,65 @@ class DeskSlipsTest {
     }
 
     @Test
-    void shouldDoubtAPaperBidOnALotThatWasBoughtAtOnce() throws IOException {
-        answer("no");
-        assertThat(enterOnPaper(REFUSED, "1 6 50.01")).contains("buy-now price");
-
-        desk.program.interactive = false;
-        assertThat(enterOnPaper(0, "1 6 50.01")).contains("buy-now price", "entry 1:");
+    void shouldLetAPaperBidLoseOnALotThatWasBoughtAtOnce() throws IOException {
+        assertThat(enterOnPaper(0, "1 6 80")).contains("comes too late", "buy-now price");
+        assertThat(result("1")).contains("\"paddle\":4", "\"priceCents\":5000");
     }
 
     @Test
-    void shouldDoubtAPaperBidThatAMaximumMayHaveBeatenWithoutGivingItAway() throws IOException {
-        answer("no");
-        assertThat(enterOnPaper(REFUSED, "2 6 30"))
-                .contains("may have had a higher maximum")
+    void shouldAnswerAPaperBidWithTheWinnersMaximumWithoutGivingItAway() throws IOException {
+        assertThat(enterOnPaper(0, "2 6 150\n2 8 90"))
+                .contains("does not beat the maximum of", "does not beat line 1")
                 .doesNotContain("200");
+        assertThat(result("2")).contains("\"paddle\":5", "\"priceCents\":16000");
+
+        String ledger = desk.run("ledger");
+        enterOnPaper(0, "2 6 150\n2 8 90");
+        assertThat(desk.run("ledger")).isEqualTo(ledger);
+    }
+
+    @Test
+    void shouldGiveATieToTheMaximumAndTheLotToAHigherPaperBid() throws IOException {
+        desk.run("guests 6 Ed Roth");
+        enterOnPaper(0, "2 6 200");
+        assertThat(result("2")).contains("\"paddle\":5", "\"priceCents\":20000");
+
+        enterOnPaper(0, "2 6 201");
+        assertThat(result("2")).contains("\"paddle\":6", "\"priceCents\":20100");
+    }
+
+    @Test
+    void shouldSellOnPaperOnlyFromTheReserveUpwards() throws IOException {
+        assertThat(enterOnPaper(0, "4 5 90")).contains("is below the reserve").doesNotContain("300");
+        assertThat(result("4")).isEmpty();
+
+        answer("yes");
+        enterOnPaper(0, "4 5 90\n4 4 300");
+        assertThat(result("4")).contains("\"paddle\":4", "\"priceCents\":30000");
+    }
+
+    @Test
+    void shouldAskAboutAPaperBidOfTheWinnerOrAgainstAMovedMaximum() throws IOException {
+        answer("no");
         assertThat(enterOnPaper(REFUSED, "2 5 30")).contains("against their own");
 
+        desk.program.interactive = false;
+        desk.run("correct fair-1/2 --paddle 4");
+        assertThat(enterOnPaper(USAGE, "2 5 30")).contains("check whose maximum it was", "--yes");
+    }
+
+    @Test
+    void shouldLetALaterPaperBidWinAnUnsoldLotFromAnEarlierOne() throws IOException {
         assertThat(enterOnPaper(0, "3 4 8")).contains("entry 1:");
         assertThat(enterOnPaper(0, "3 5 9")).contains("entry 2:");
+    }
+
+    private String result(String lot) {
+        return desk.run("results --json")
+                .lines()
+                .filter(line -> line.contains("\"itemId\":\"" + lot + "\""))
+                .findFirst()
+                .orElse("");
     }
 
     @Test
@@ -119,5 +170,16 @@ class DeskSlipsTest {
 
         assertThat(desk.run("results --totals")).containsPattern("Di Voss +2 +70.00");
         assertThat(desk.run("correct fair-1/1 --paddle 7")).contains("Di Voss (7) is the seller of lot 1.");
+    }
+
+    @Test
+    void shouldPrintNoBillThatDiffersFromTheCheckout() {
+        desk.run("start lamp --house --duration 10s");
+        desk.run("bid lamp 50 --as ada");
+        desk.world.run(60_000);
+
+        assertThat(desk.run(USAGE, "results --premium 10 --bills @bills.html")).contains("differ from the checkout");
+        assertThat(folder.resolve("bills.html")).doesNotExist();
+        assertThat(desk.run("results --premium 10")).contains("55.00");
     }
 }

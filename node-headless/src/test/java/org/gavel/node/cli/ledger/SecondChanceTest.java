@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.gavel.node.catalogue.results.BidsSheet;
 import org.gavel.node.cli.Terminal;
+import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.NextBidder;
 import org.gavel.protocol.ledger.Amount;
@@ -102,7 +103,8 @@ class SecondChanceTest {
         enterPaper("3 13 130\n3 14 120");
 
         assertThat(desk.run("correct fair-1/3 --next-bidder")).contains("120.00 may be below this lot's reserve");
-        assertThat(desk.run("correct fair-1/3 --next-bidder")).contains("50.00 is below this lot's reserve");
+        assertThat(desk.run(ExitCode.USAGE, "correct fair-1/3 --next-bidder"))
+                .contains("50.00 is below this lot's reserve", "--yes");
     }
 
     @Test
@@ -259,8 +261,8 @@ class SecondChanceTest {
         desk.run("clerk fair-1 close all");
         desk.run("correct fair-1/3 --paddle 42 --price 70");
 
-        assertThat(desk.run("correct fair-1/3 --runner-up")).contains("sold to paddle 41 for 40.00");
-        assertThat(desk.run("correct fair-1/3 --runner-up")).contains("sold to paddle 41 for 40.00");
+        assertThat(desk.run("correct fair-1/3 --runner-up --yes")).contains("sold to paddle 41 for 40.00");
+        assertThat(desk.run("correct fair-1/3 --runner-up --yes")).contains("sold to paddle 41 for 40.00");
     }
 
     @Test
@@ -297,7 +299,7 @@ class SecondChanceTest {
         desk.run("clerk fair-1 #3 42 70");
         desk.run("clerk fair-1 close all");
         desk.run("correct fair-1/3 --paddle 42 --price 70");
-        desk.run("correct fair-1/3 --runner-up");
+        desk.run("correct fair-1/3 --runner-up --yes");
 
         assertThat(desk.run(4, "correct fair-1/3 --next-bidder")).contains(NextBidder.NONE_LEFT);
     }

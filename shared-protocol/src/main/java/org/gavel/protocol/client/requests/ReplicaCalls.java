@@ -69,7 +69,7 @@ public final class ReplicaCalls {
             return Optional.of(AuctionSnapshot.fromBytes(state.snapshot().getBytes(StandardCharsets.UTF_8)))
                     .filter(snapshot -> snapshot.sale() != null)
                     .map(snapshot ->
-                            SaleInfo.of(snapshot, state.index(), snapshot.timeMs(), bidder, new LotInfoCache()));
+                            SaleInfo.of(snapshot, state.index(), snapshot.timeMs(), bidder, host.operators(), new LotInfoCache()));
         } catch (MalformedException e) {
             return Optional.empty(); // No replica sent a snapshot.
         }

@@ -151,7 +151,7 @@ final class ReplicaViews {
             return SingleSale.of(state, seq, nowMs, bidder);
         }
         if (last == null) {
-            last = SaleInfo.of(state.snapshot(), seq, nowMs, bidder, lots);
+            last = SaleInfo.of(state.snapshot(), seq, nowMs, bidder, host.operators(), lots);
         }
         return last.at(state.lotTimeMs(nowMs));
     }

@@ -6,6 +6,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.FixedPriceInfo;
@@ -18,6 +19,7 @@ import org.gavel.protocol.ledger.SaleResult.Bid;
 import org.gavel.protocol.ledger.SaleResult.Lot;
 import org.gavel.protocol.ledger.SaleResult.State;
 import org.gavel.protocol.text.Categories;
+import org.gavel.protocol.text.Currencies;
 
 /** Converts what a client knows about sales and single auctions into the input of the ledger. */
 public final class SaleResults {
@@ -51,7 +53,8 @@ public final class SaleResults {
                 sale.bidders().stream()
                         .map(one -> bidder(id, one.uid(), one.paddle(), one.name()))
                         .toList(),
-                sale.lots().stream().flatMap(lot -> rows(id, lot, lots)).toList());
+                sale.lots().stream().flatMap(lot -> rows(id, lot, lots)).toList(),
+ !sale.rules().includes(RuleSet.FORMAT_21) && !Currencies.wasWhole(sale.currency()));
     }
 
     /** Each purchase at a fixed price is a sold lot of its own, and the purchases stand for the listed lot. */
