@@ -99,7 +99,7 @@ final class FileTable extends TableView<Row> {
     }
 
     private TableColumn<Row, String> column(Reading.Column source) {
-        int index = source.letter().chars().reduce(0, (sum, letter) -> sum * 26 + letter - 'A' + 1) - 1;
+        int index = source.index();
         TableColumn<Row, String> column = new TableColumn<>();
         column.setCellValueFactory(cell -> new ReadOnlyStringWrapper(
                 PlainText.joined(cell.getValue().cell(index).text())));

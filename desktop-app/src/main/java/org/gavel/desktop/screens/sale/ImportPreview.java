@@ -151,6 +151,12 @@ final class ImportPreview extends VBox {
         showStatus(summary, notes);
     }
 
+    /** Replaces the summary by the reason why the owner cannot use the list. */
+    void showRefusal(String reason) {
+        Visibility.show(true, again);
+        status("bad", Feather.ALERT_CIRCLE, reason, List.of());
+    }
+
     private void fillChoices(Reading reading) {
         filling = true;
         if (!sheets.getItems().equals(reading.sheets())) {

@@ -12,6 +12,7 @@ final class ListUpdate {
     private final SaleModel sale;
     private LotList list;
     private MergePlan plan;
+    private String refusal;
 
     ListUpdate(SaleModel sale) {
         this.sale = sale;
@@ -20,9 +21,21 @@ final class ListUpdate {
     /** Plans the update for the sale as it stands. An empty list means that there is no usable one. */
     void review(Optional<LotList> usable) {
         list = usable.orElse(null);
-        plan = list == null
-                ? null
-                : MergePlan.of(sale.info().withGuestNames(sale.guestNames()), list, sale.money()::format);
+        plan = list == null ? null : plannedNow().orElse(null);
+    }
+
+    private Optional<MergePlan> plannedNow() {
+        try {
+            return Optional.of(MergePlan.of(sale.info().withGuestNames(sale.guestNames()), list, sale.money()::format));
+        } catch (IllegalArgumentException e) {
+            refusal = LedgerModel.sentence(e);
+            return Optional.empty();
+        }
+    }
+
+    /** Returns why a list that is in order by itself does not fit this sale. */
+    Optional<String> refusal() {
+        return list != null && plan == null ? Optional.of(refusal) : Optional.empty();
     }
 
     Optional<MergePlan> plan() {
@@ -52,8 +65,7 @@ final class ListUpdate {
      * Returns the command, or an empty result if bids or lots that arrived during the review have outdated the plan.
      */
     Optional<SaleWord> command() {
-        return plan().filter(reviewed -> reviewed.covers(
-                        MergePlan.of(sale.info().withGuestNames(sale.guestNames()), list, sale.money()::format)))
+        return plan().filter(reviewed -> plannedNow().filter(reviewed::covers).isPresent())
                 .map(MergePlan::command);
     }
 }

@@ -800,7 +800,7 @@ final class Columns {
     Reading reading(List<String> sheets) {
         List<Reading.Column> columns = all.stream()
                 .map(column -> new Reading.Column(
-                        column.letter(),
+                        column.index(),
                         column.header(),
                         assigned.keySet().stream()
                                 .filter(meaning -> assigned.get(meaning) == column)

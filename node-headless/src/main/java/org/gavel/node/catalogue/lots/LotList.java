@@ -1,7 +1,9 @@
 package org.gavel.node.catalogue.lots;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.text.Money;
@@ -14,9 +16,10 @@ import org.gavel.protocol.text.Money;
  * @param reading which sheet was read and which column became what
  * @param currency the currency symbol of the amounts, or null if they have none
  * @param namedCurrencies every symbol, code and word with which the amounts name a currency
+ * @param unreadRows for each meaning, the rows whose cells were left out with a note
  */
 public record LotList(
-        List<Lot> lots, List<String> notes, Reading reading, String currency, List<String> namedCurrencies) {
+        List<Lot> lots, List<String> notes, Reading reading, String currency, List<String> namedCurrencies, Map<Meaning, Set<Integer>> unreadRows) {
     /** A long evening sale has about 800 lots. */
     public static final int LOTS_MAX = 1_000;
 
@@ -28,12 +31,25 @@ public record LotList(
 
     /** Creates a list that did not come from a file. */
     public LotList(List<Lot> lots, List<String> notes) {
-        this(lots, notes, Reading.NONE, null, List.of());
+        this(lots, notes, Reading.NONE, null, List.of(), Map.of());
     }
 
     /** Returns whether the lot numbers come from the list. Otherwise they are only the positions of the rows. */
     public boolean hasLotNumbers() {
-        return reading.columns().isEmpty() || reading.has(Meaning.LOT);
+        return has(Meaning.LOT);
+    }
+
+    /** Returns whether the list has a column with this meaning. A list that did not come from a file has all. */
+    public boolean has(Meaning meaning) {
+        return reading.columns().isEmpty() || reading.has(meaning);
+    }
+
+    /**
+     * Returns whether the list says what this part of a lot is. An empty cell says that the lot has none. An absent
+     * column says nothing, and neither does a cell that was left out because it could not be read.
+     */
+    public boolean states(Lot lot, Meaning meaning) {
+        return has(meaning) && !unreadRows.getOrDefault(meaning, Set.of()).contains(lot.row());
     }
 
     /** Returns notes on the prices that a sale of this kind and currency would not offer as they are written. */

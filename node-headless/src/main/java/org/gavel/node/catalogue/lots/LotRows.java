@@ -2,6 +2,7 @@ package org.gavel.node.catalogue.lots;
 
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -36,7 +38,7 @@ final class LotRows {
     private final List<Lot> lots = new ArrayList<>();
     private final List<String> quantities = new ArrayList<>();
     private final List<String> unreadValues = new ArrayList<>();
-    private final List<String> unreadCategoryRows = new ArrayList<>();
+    private final Map<Meaning, Set<Integer>> unreadRows = new EnumMap<>(Meaning.class);
     private final List<String> headingRows = new ArrayList<>();
     private final Map<String, Integer> rowOfLot = new LinkedHashMap<>();
     private final Set<String> namedCurrencies = new LinkedHashSet<>();
@@ -94,7 +96,7 @@ final class LotRows {
         if (lots.isEmpty()) {
             throw new LotsFileException(name + " has no lots below its header row", reading);
         }
-        return new LotList(lots, notes(), reading, currency, List.copyOf(namedCurrencies));
+        return new LotList(lots, notes(), reading, currency, List.copyOf(namedCurrencies), unreadRows);
     }
 
     private Lot lot(Row row) {
@@ -160,6 +162,7 @@ final class LotRows {
             return cents == null || cents == 0 ? null : cents;
         } catch (IllegalArgumentException e) {
             unreadValues.add(number + " (" + TableHeader.oneLine(cell.text()) + ")");
+            leaveOut(row, Meaning.VALUE);
             return null;
         }
     }
@@ -171,7 +174,7 @@ final class LotRows {
                 limited(row, Meaning.DESCRIPTION, field, PlainText.prose(findings.text(row, Meaning.DESCRIPTION)));
             case SELLER -> findings.line(row, Meaning.SELLER);
             case CATEGORY -> category(row);
-            case PHOTO -> hasPictureInCell(row) ? "" : findings.line(row, Meaning.PHOTO);
+            case PHOTO -> photo(row);
         };
     }
 
@@ -183,8 +186,20 @@ final class LotRows {
                 return Categories.orEmpty(category);
             }
         }
-        unreadCategoryRows.add(String.valueOf(row.number()));
+        leaveOut(row, Meaning.CATEGORY);
         return "";
+    }
+
+    private String photo(Row row) {
+        if (hasPictureInCell(row)) {
+            leaveOut(row, Meaning.PHOTO);
+            return "";
+        }
+        return findings.line(row, Meaning.PHOTO);
+    }
+
+    private void leaveOut(Row row, Meaning meaning) {
+        unreadRows.computeIfAbsent(meaning, any -> new TreeSet<>()).add(row.number());
     }
 
     private String title(Row row) {
@@ -318,6 +333,9 @@ final class LotRows {
             notes.add("bills will show no value, because it is not an amount: lot "
                     + Findings.listed(unreadValues, ", "));
         }
+        List<String> unreadCategoryRows = unreadRows.getOrDefault(Meaning.CATEGORY, Set.of()).stream()
+                .map(String::valueOf)
+                .toList();
         if (!unreadCategoryRows.isEmpty()) {
             notes.add("the category was left out in " + (unreadCategoryRows.size() == 1 ? "row " : "rows ")
                     + Findings.listed(unreadCategoryRows, ", ") + "; type a plain text of up to "

@@ -2,6 +2,7 @@ package org.gavel.node.catalogue.lots;
 
 import java.util.List;
 import java.util.Locale;
+import org.gavel.protocol.auction.LotField;
 
 /** What a column of a list holds. {@code --column} and {@code columns.txt} use the {@link #words()} of each meaning. */
 public enum Meaning {
@@ -46,6 +47,17 @@ public enum Meaning {
 
     /** The meanings that a column can have in a guest list. */
     public static final List<Meaning> OF_GUESTS = List.of(PADDLE, NAME, FIRST_NAME, LAST_NAME, PHONE, EMAIL, IGNORE);
+
+    /** Returns the meaning of the column that holds this text of a lot. */
+    public static Meaning of(LotField field) {
+        return switch (field) {
+            case TITLE -> TITLE;
+            case DESCRIPTION -> DESCRIPTION;
+            case SELLER -> SELLER;
+            case CATEGORY -> CATEGORY;
+            case PHOTO -> PHOTO;
+        };
+    }
 
     /** Returns the name for use in messages and options, such as {@code start price}. */
     public String words() {

@@ -21,14 +21,19 @@ public record Reading(List<String> sheets, String sheet, int headerRow, List<Col
     /**
      * One column of the list.
      *
-     * @param letter the column's letter in a spreadsheet
+     * @param index the column's position, counted from 0
      * @param header the header on one line, which is empty if the column has none
      * @param meaning what the column became, or {@link Meaning#IGNORE}
      */
-    public record Column(String letter, String header, Meaning meaning) {
+    public record Column(int index, String header, Meaning meaning) {
+        /** Returns the column's letter in a spreadsheet. */
+        public String letter() {
+            return Row.columnName(index);
+        }
+
         /** Returns the key that identifies this column in {@link LotsFile.Hints#columns()}, whatever its header. */
         public String key() {
-            return "column " + letter;
+            return "column " + letter();
         }
 
         /** Returns the header, or the letter if there is no header. */
@@ -46,6 +51,17 @@ public record Reading(List<String> sheets, String sheet, int headerRow, List<Col
     /** Returns whether a column has this meaning. */
     public boolean has(Meaning meaning) {
         return columns.stream().anyMatch(column -> column.meaning() == meaning);
+    }
+
+    /** Returns the text in a row under the column with this meaning, which is empty if there is no such column. */
+    public String text(int rowNumber, Meaning meaning) {
+        return columns.stream()
+                .filter(column -> column.meaning() == meaning)
+                .flatMap(column -> rows.stream()
+                        .filter(row -> row.number() == rowNumber)
+                        .map(row -> row.cell(column.index()).text()))
+                .findFirst()
+                .orElse("");
     }
 
     /** Returns lines that name the sheet, the meaning of each column, and the sheets and columns that were left out. */

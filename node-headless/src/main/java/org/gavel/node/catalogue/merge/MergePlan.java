@@ -12,7 +12,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.node.catalogue.lots.Meaning;
 import org.gavel.node.catalogue.merge.LotChange.Kind;
+import org.gavel.protocol.auction.LotValidation;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -31,10 +33,30 @@ public record MergePlan(List<LotChange> changes) {
         changes = List.copyOf(changes);
     }
 
+    /**
+     * Plans the update of a sale from a list. A column that the list lacks changes nothing.
+     *
+     * @throws IllegalArgumentException if a row does not fit the parts of its lot that stay
+     */
     public static MergePlan of(SaleInfo sale, LotList list, LongFunction<String> money) {
-        return of(sale, list.lots().stream().map(Lot::toSell).toList(), list.hasLotNumbers(), money);
+        List<SaleLot> rows = list.lots().stream().map(Lot::toSell).toList();
+        List<SaleLot> numbered = list.hasLotNumbers()
+                ? respelt(rows, sale)
+                : TitleMatching.numbered(rows, sale.lots(), field -> list.has(Meaning.of(field)));
+        List<SaleLot> merged = new ArrayList<>();
+        for (int i = 0; i < rows.size(); i++) {
+            Lot row = list.lots().get(i);
+            SaleLot lot = new StatedParts(list, row).appliedTo(sale, numbered.get(i).number());
+            LotValidation.complaint(lot).ifPresent(complaint -> {
+                throw new IllegalArgumentException("row " + row.row() + " does not fit the prices that stay (" + complaint
+                        + "); change the row, or add columns for those prices");
+            });
+            merged.add(lot);
+        }
+        return of(sale, merged, list.hasLotNumbers(), money);
     }
 
+    /** @param rows complete lots, under the numbers that they have in the sale */
     static MergePlan of(SaleInfo sale, List<SaleLot> rows, boolean hasLotNumbers, LongFunction<String> money) {
         Map<String, Long> lotsByTitle = sale.lots().stream()
                 .collect(Collectors.groupingBy(lot -> Titles.key(lot.title()), Collectors.counting()));
@@ -42,7 +64,7 @@ public record MergePlan(List<LotChange> changes) {
                 rows.stream().collect(Collectors.groupingBy(row -> Titles.key(row.title()), Collectors.counting()));
         boolean live = sale.saleWay() == SaleWay.LIVE;
         List<LotChange> changes = new ArrayList<>();
-        for (SaleLot row : hasLotNumbers ? respelt(rows, sale) : TitleMatching.numbered(rows, sale.lots())) {
+        for (SaleLot row : rows) {
             LotInfo before = sale.lot(row.number());
             String title = Titles.key(row.title());
             boolean sharedTitle = lotsByTitle.getOrDefault(title, 0L) > 1 || rowsByTitle.get(title) > 1;
@@ -107,7 +129,7 @@ public record MergePlan(List<LotChange> changes) {
             lines.add("sold lots stay as they are, and open lots with bids keep their prices");
         }
         if (changed() + count(Kind.SAME) > 0) {
-            lines.add("reserves and increments are taken from the list; changes to them are not listed or counted");
+            lines.add("columns that the list lacks change nothing; changes to the amounts of reserves and increments are not listed or counted");
         }
         return lines;
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.gavel.protocol.auction.DescribedLot;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
@@ -40,9 +41,10 @@ final class TitleMatching {
                 .withoutEmpty();
     }
 
-    static List<SaleLot> numbered(List<SaleLot> rows, List<LotInfo> lots) {
+    /** @param listed says which texts the list has columns for; the others cannot tell its rows apart */
+    static List<SaleLot> numbered(List<SaleLot> rows, List<LotInfo> lots, Predicate<LotField> listed) {
         List<String> numbers = new ArrayList<>(Collections.nCopies(rows.size(), null));
-        KEYS.forEach(key -> match(rows, lots, key, numbers));
+        KEYS.forEach(key -> match(rows, lots, lot -> key.apply(() -> only(listed, lot)), numbers));
         BigInteger last = highestNumber(lots);
         List<SaleLot> numbered = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
@@ -53,6 +55,11 @@ final class TitleMatching {
             numbered.add(rows.get(i).withNumber(numbers.get(i)));
         }
         return numbered;
+    }
+
+    private static LotTexts only(Predicate<LotField> listed, DescribedLot lot) {
+        return LotTexts.from(field -> listed.test(field) ? lot.texts().get(field) : null)
+                .withoutEmpty();
     }
 
     static BigInteger highestNumber(List<LotInfo> lots) {

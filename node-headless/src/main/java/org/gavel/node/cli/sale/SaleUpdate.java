@@ -8,6 +8,8 @@ import org.gavel.node.catalogue.merge.MergePlan;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.command.Question;
+import org.gavel.node.cli.output.CliException;
+import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClerkCommands;
 import org.gavel.protocol.auction.SalePhase;
@@ -26,7 +28,7 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
      */
     void run(LotList list, Runnable report, boolean dryRun, boolean confirmed) {
         SaleInfo sale = unfinishedSale();
-        MergePlan plan = MergePlan.of(sale, list, Money::format);
+        MergePlan plan = plan(sale, list);
         report.run();
         list.notesFor(sale.saleWay(), sale.currency()).forEach(context.lines()::err);
         if (!json) {
@@ -42,8 +44,8 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
                     context,
                     plan.risk(Money::format).orElse("Lots: " + plan.summary() + "."),
                     "Update " + saleId + "?");
-            if (!plan.covers(MergePlan.of(unfinishedSale(), list, Money::format))) {
-                throw new RefusedException(saleId + " got new bids or lots meanwhile, so the list was not sent; "
+            if (!plan.covers(plan(unfinishedSale(), list))) {
+                throw new RefusedException(saleId + " got new bids or changes to its lots meanwhile, so the list was not sent; "
                         + "run the command again to see what it would change");
             }
         } else {
@@ -51,6 +53,14 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
         }
         ClientCommand.await(ClerkCommands.require(house, saleId, plan.command()));
         print(plan, true, saleId + " was updated: " + plan.added() + " added, " + plan.changed() + " changed");
+    }
+
+    private static MergePlan plan(SaleInfo sale, LotList list) {
+        try {
+            return MergePlan.of(sale, list, Money::format);
+        } catch (IllegalArgumentException e) {
+            throw new CliException(ExitCode.USAGE, PlainText.line(e.getMessage()), e);
+        }
     }
 
     private SaleInfo unfinishedSale() {

@@ -70,7 +70,7 @@ class MergePlanTest {
         List<LotInfo> lots =
                 List.of(lot("7", "Voucher", "Cinema", "open", 1), lot("12a", "Voucher", "Bakery", "open", 1));
 
-        assertThat(TitleMatching.numbered(rows, lots))
+        assertThat(TitleMatching.numbered(rows, lots, field -> true))
                 .extracting(SaleLot::number)
                 .containsExactly("13", "12a", "7");
     }
