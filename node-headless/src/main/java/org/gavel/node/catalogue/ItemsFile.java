@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.gavel.node.catalogue.lots.LotsFileException;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SavedJson;
@@ -34,9 +35,9 @@ public final class ItemsFile {
 
     private ItemsFile() { }
 
-    /** Reads and validates; called by the program before its node starts. */
-    public static ItemCatalogue read(Path file) throws LotsFileException {
-        return isList(file) ? ListedItems.read(file) : readJson(file, "check the path, or omit --items to use the built-in items");
+    /** Reads and validates; called by the program before its node starts. A list's notes go to {@code onNote}. */
+    public static ItemCatalogue read(Path file, Consumer<String> onNote) throws LotsFileException {
+        return isList(file) ? ListedItems.read(file, onNote) : readJson(file, "check the path, or omit --items to use the built-in items");
     }
 
     /**

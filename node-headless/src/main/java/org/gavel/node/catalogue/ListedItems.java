@@ -9,6 +9,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
+import org.gavel.node.catalogue.lots.Advice;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.lots.LotsFile;
@@ -25,9 +27,11 @@ import org.gavel.protocol.client.NewItem;
 public final class ListedItems {
     private ListedItems() {}
 
-    static ItemCatalogue read(Path file) throws LotsFileException {
+    static ItemCatalogue read(Path file, Consumer<String> onNote) throws LotsFileException {
         try {
-            return byNumber(LotsFile.read(file, LotsFile.Hints.NONE), file);
+            LotList list = LotsFile.read(file, LotsFile.Hints.NONE.with(Advice.FILE));
+            list.notes().forEach(note -> onNote.accept("items file " + SystemText.name(file) + ": " + note));
+            return byNumber(list, file);
         } catch (LotsFileException e) {
             throw new LotsFileException("items file " + e.getMessage(), e);
         }

@@ -62,7 +62,7 @@ final class StartingItems {
     static StartingItems read(NodeConfig config, Consumer<String> onNotice) {
         NodeConfig.Items source = config.items();
         try {
-            ItemCatalogue catalogue = source.file() == null ? ItemCatalogue.samples() : ItemsFile.read(source.file());
+            ItemCatalogue catalogue = source.file() == null ? ItemCatalogue.samples() : ItemsFile.read(source.file(), onNotice);
             return new StartingItems(config, catalogue.items(), null, onNotice);
         } catch (LotsFileException e) {
             if (!source.unattended() || config.storage().disabled()) {

@@ -29,7 +29,7 @@ class ItemsFileTest {
 
     private void shouldSay(String text, String... parts) throws IOException {
         Path file = file(text);
-        assertThatThrownBy(() -> ItemsFile.read(file)).isInstanceOf(LotsFileException.class).hasMessageContaining(file.toString())
+        assertThatThrownBy(() -> ItemsFile.read(file, note -> {})).isInstanceOf(LotsFileException.class).hasMessageContaining(file.toString())
                 .hasMessageContainingAll(parts);
     }
 
@@ -37,7 +37,7 @@ class ItemsFileTest {
     void shouldReadAnArrayOfItems() throws IOException, LotsFileException {
         Path file = file("\ufeff[" + LAMP + ",\n{\"id\":\"globe\",\"title\":\"Gl\u00f6be\",\"description\":\"round\",\"startPriceCents\":0,"
                 + "\"incrementCents\":1,\"reserveCents\":7}]\n");
-        assertThat(ItemsFile.read(file).items()).containsExactly(new Item("lamp", "Lamp", null, 4000, 500, null),
+        assertThat(ItemsFile.read(file, note -> {}).items()).containsExactly(new Item("lamp", "Lamp", null, 4000, 500, null),
                 new Item("globe", "Gl\u00f6be", "round", 0, 1, 7L));
     }
 
@@ -46,18 +46,18 @@ class ItemsFileTest {
     void shouldReadWhatWasSavedOtherwise() throws IOException, LotsFileException {
         String text = "[{\"id\":12,\"title\":1984,\"description\":\"Orwell,\\r\\nfirst edition\",\"startPriceCents\":\"4000\",\"incrementCents\":500.0,\"reserveCents\":null},]";
         Path file = Files.write(directory.resolve("items.json"), ("\ufeff" + text).getBytes(StandardCharsets.UTF_16LE));
-        assertThat(ItemsFile.read(file).items()).containsExactly(new Item("12", "1984", "Orwell,\nfirst edition", 4000, 500, null));
+        assertThat(ItemsFile.read(file, note -> {}).items()).containsExactly(new Item("12", "1984", "Orwell,\nfirst edition", 4000, 500, null));
     }
 
     /** What it does not say is filled in: a step of about a tenth, and the lot's number as a word that can be typed. */
     @Test
     void shouldTakeAnOrganisersList() throws IOException, LotsFileException {
         Path file = Files.writeString(directory.resolve("list.csv"), "Lot;Item;Price;Reserve;Step\n12 A;Bicycle;80,00;120,00;10,00\n3;Picture;1.250,00;;\n4;Cup;;;\n");
-        assertThat(ItemsFile.read(file).items()).containsExactly(new Item("12-a", "Bicycle", null, 8_000, 1_000, 12_000L), new Item("3", "Picture", null, 125_000, 10_000, null),
+        assertThat(ItemsFile.read(file, note -> {}).items()).containsExactly(new Item("12-a", "Bicycle", null, 8_000, 1_000, 12_000L), new Item("3", "Picture", null, 125_000, 10_000, null),
             new Item("4", "Cup", null, 50, 50, null));
 
         Files.writeString(file, "Lot;Item\n3;Cup\n#3;Vase\n");
-        assertThatThrownBy(() -> ItemsFile.read(file)).isInstanceOf(LotsFileException.class).hasMessageContainingAll("row 3", "as lot '3' in row 2");
+        assertThatThrownBy(() -> ItemsFile.read(file, note -> {})).isInstanceOf(LotsFileException.class).hasMessageContainingAll("row 3", "as lot '3' in row 2");
     }
 
     @Test
@@ -68,16 +68,16 @@ class ItemsFileTest {
         for (int i = 0; i < 100; i++) {
             many.add("{}");
         }
-        assertThatThrownBy(() -> ItemsFile.read(file(many.toString()))).message().contains("mistakes in 100 items").hasLineCount(ItemsFile.TOLD_MAX + 2)
+        assertThatThrownBy(() -> ItemsFile.read(file(many.toString()), note -> {})).message().contains("mistakes in 100 items").hasLineCount(ItemsFile.TOLD_MAX + 2)
             .endsWith("and in " + (100 - ItemsFile.TOLD_MAX) + " more");
     }
 
     @Test
     void shouldSayThatTheFileIsMissing() {
         Path missing = directory.resolve("nowhere.json");
-        assertThatThrownBy(() -> ItemsFile.read(missing)).isInstanceOf(LotsFileException.class).hasMessageContaining(missing.toString())
+        assertThatThrownBy(() -> ItemsFile.read(missing, note -> {})).isInstanceOf(LotsFileException.class).hasMessageContaining(missing.toString())
                 .hasMessageContaining("does not exist").hasMessageContaining("--items");
-        assertThatThrownBy(() -> ItemsFile.read(directory)).isInstanceOf(LotsFileException.class).hasMessageContaining("directory");
+        assertThatThrownBy(() -> ItemsFile.read(directory, note -> {})).isInstanceOf(LotsFileException.class).hasMessageContaining("directory");
     }
 
     @Test
@@ -93,7 +93,7 @@ class ItemsFileTest {
     @Test
     void shouldSayThatItIsNotTextInUtf8() throws IOException {
         Path file = Files.write(directory.resolve("latin.json"), new byte[] {'[', '"', (byte) 0xe4, '"', ']'});
-        assertThatThrownBy(() -> ItemsFile.read(file)).isInstanceOf(LotsFileException.class).hasMessageContaining("UTF-8");
+        assertThatThrownBy(() -> ItemsFile.read(file, note -> {})).isInstanceOf(LotsFileException.class).hasMessageContaining("UTF-8");
     }
 
     @Test

@@ -10,6 +10,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.node.catalogue.lots.Advice;
+import org.gavel.node.catalogue.lots.ListQuestion;
+import org.gavel.node.catalogue.lots.LoneTitles;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.lots.LotsFile;
 import org.gavel.node.catalogue.lots.LotsFile.Hints;
@@ -76,26 +78,37 @@ final class ImportModel {
 
     /** @param mark the decimal separator, or 0 to detect it */
     void chooseDecimalMark(char mark) {
-        read(new Hints(hints.sheet(), null, mark, hints.columns()));
+        read(new Hints(hints.sheet(), null, mark, hints.columns()).with(hints.loneTitles()));
     }
 
-    /** Gives a column a meaning, which any other column loses. The remaining columns stay as they are shown. */
+    /** Gives a column a meaning, which any other column loses. The remaining columns stay as they are shown, except
+     * that the reader still asks about unknown amounts. */
     void assign(Reading.Column column, Meaning meaning) {
-        Map<String, Meaning> columns = shownColumns();
+        Map<String, Meaning> columns = shownColumns(List.of());
         columns.replaceAll((key, former) -> former == meaning ? Meaning.IGNORE : former);
         columns.put(column.key(), meaning);
-        read(new Hints(reading().sheet(), null, hints.decimalMark(), columns));
+        read(new Hints(reading().sheet(), null, hints.decimalMark(), columns).with(hints.loneTitles()));
     }
 
     /** Answers the reader's question by confirming the sheet, and the columns if the question is about them. */
     void confirm() {
         boolean aboutColumns = !askedLetters().isEmpty();
-        read(new Hints(reading().sheet(), null, hints.decimalMark(), aboutColumns ? shownColumns() : Map.of()));
+        read(new Hints(reading().sheet(), null, hints.decimalMark(), aboutColumns ? shownColumns(askedLetters()) : Map.of()).with(hints.loneTitles()));
     }
 
-    private Map<String, Meaning> shownColumns() {
+    /** Answers the reader's question about the rows that have nothing but a title. */
+    void choose(LoneTitles kind) {
+        read(hints.with(kind));
+    }
+
+    /** @param confirmed the letters of the columns that are left out even if they hold unknown amounts */
+    private Map<String, Meaning> shownColumns(List<String> confirmed) {
         Map<String, Meaning> columns = new LinkedHashMap<>();
-        reading().columns().forEach(column -> columns.put(column.key(), meaning(column)));
+        reading().columns().stream()
+                .filter(column -> !column.undecided()
+                        || confirmed.contains(column.letter())
+                        || hints.columns().containsKey(column.key()))
+                .forEach(column -> columns.put(column.key(), meaning(column)));
         return columns;
     }
 
@@ -161,6 +174,11 @@ final class ImportModel {
         return Optional.ofNullable(result.failure())
                 .filter(LotsFileException::isQuestion)
                 .map(failure -> withShortName(failure.question()) + ".");
+    }
+
+    /** Returns whether the reader has a question on this topic. */
+    boolean asksAbout(ListQuestion.Topic topic) {
+        return !isReading() && result.failure() != null && result.failure().topic() == topic;
     }
 
     /** Returns the letters of the columns that the question is about. */

@@ -17,6 +17,8 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.catalogue.lots.ListQuestion;
+import org.gavel.node.catalogue.lots.LoneTitles;
 import org.gavel.node.catalogue.lots.Reading;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -77,6 +79,12 @@ final class ImportPreview extends VBox {
     private Button confirm;
 
     @FXML
+    private Button asLots;
+
+    @FXML
+    private Button asHeadings;
+
+    @FXML
     private Button again;
 
     @FXML
@@ -101,6 +109,8 @@ final class ImportPreview extends VBox {
         showFile.setOnAction(event -> preferResult(false));
         showResult.setOnAction(event -> preferResult(true));
         confirm.setOnAction(event -> model.confirm());
+        asLots.setOnAction(event -> model.choose(LoneTitles.LOTS));
+        asHeadings.setOnAction(event -> model.choose(LoneTitles.HEADINGS));
         again.setOnAction(event -> model.readAgain());
         decimals.getItems().setAll(NUMBER_FORMATS);
         decimals.valueProperty().addListener((property, was, now) -> {
@@ -181,13 +191,18 @@ final class ImportPreview extends VBox {
     private void showStatus(String summary, List<String> notes) {
         List<String> errors = model.errors();
         boolean asking = !model.isReading() && model.question().isPresent();
-        Visibility.show(asking, confirm);
-        Visibility.show(!model.isReading() && !errors.isEmpty() && model.file() != null, again);
+        boolean aboutRows = model.asksAbout(ListQuestion.Topic.LONE_TITLES);
+        Visibility.show(asking && !aboutRows, confirm);
+        Visibility.show(aboutRows, asLots, asHeadings);
+        Visibility.show(aboutRows || !model.isReading() && !errors.isEmpty() && model.file() != null, again);
         Visibility.show(model.file() != null || model.list().isPresent() || !errors.isEmpty(), callout);
         if (model.isReading()) {
             status("plain", Feather.LOADER, "Reading the list…", List.of());
+        } else if (aboutRows) {
+            String how = "If some are lots and some are headings, give the lots start prices in the file.";
+            status("warning", Feather.HELP_CIRCLE, model.question().orElseThrow(), List.of(how));
         } else if (asking) {
-            boolean aboutSheet = model.askedLetters().isEmpty();
+            boolean aboutSheet = model.asksAbout(ListQuestion.Topic.SHEET);
             confirm.setText(aboutSheet ? "Use this sheet" : "Use the columns as shown");
             String how = aboutSheet ? "Choose the sheet above" : "Change a marked drop-down";
             status("warning", Feather.HELP_CIRCLE, model.question().orElseThrow(), List.of(how + ", or confirm."));

@@ -7,18 +7,42 @@ public enum Advice {
     /** A command takes the option {@code --column}. */
     OPTIONS,
     /** The app has a menu for each column. */
-    MENUS;
+    MENUS,
+    /** A node's {@code --items} takes no options, so the user changes the file. */
+    FILE;
 
     /** Names one choice of a meaning for a column. */
     String choice(String column, Meaning meaning) {
-        return this == OPTIONS
-                ? "--column \"" + column + "=" + meaning.words() + "\""
-                : "'" + meaning.words() + "' for '" + column + "'";
+        return switch (this) {
+            case OPTIONS -> "--column \"" + column + "=" + meaning.words() + "\"";
+            case MENUS -> "'" + meaning.words() + "' for '" + column + "'";
+            case FILE -> "the header '" + meaning.words() + "' for column '" + column + "'";
+        };
     }
 
     /** Tells the user to make all these choices. */
     String make(List<String> choices) {
-        return this == OPTIONS ? "add " + String.join(" ", choices) : "choose " + String.join(" and ", choices);
+        return switch (this) {
+            case OPTIONS -> "add " + String.join(" ", choices);
+            case MENUS -> "choose " + String.join(" and ", choices);
+            case FILE -> "change the file to have " + String.join(" and ", choices);
+        };
+    }
+
+    /** Tells the user how to choose a sheet. */
+    String chooseSheet(String example) {
+        return this == FILE
+                ? "hide or delete the others"
+                : "choose one, for example with --sheet \"" + example + "\"";
+    }
+
+    /** Tells the user how to say whether rows with only a title are lots or headings. */
+    String settleLoneTitles(boolean hasLotNumbers) {
+        String forLots = hasLotNumbers ? "give each lot a number" : "give each lot a start price";
+        if (this == FILE) {
+            return forLots + ", and end each heading with a colon";
+        }
+        return forLots + (hasLotNumbers ? "" : " or add --lone-titles lots") + "; for headings, add --lone-titles headings";
     }
 
     /** Tells the user to have the guests numbered, after the choice that ignores their column of paddles. */

@@ -138,6 +138,7 @@ final class Columns {
                 settleUnusedPrices();
                 settleValue();
                 settleCategory();
+                askAboutUnknownAmounts();
             } else {
                 completeGuests();
             }
@@ -264,12 +265,32 @@ final class Columns {
         } else if (!isDefinite(Meaning.START_PRICE)) {
             questionVaguePrice();
         }
-        if (has(Meaning.START_PRICE) && !has(Meaning.RESERVE)) {
-            unknown().stream()
-                    .filter(column -> column.content().isAmounts())
-                    .forEach(column -> notes.add("the numbers in '" + column.label()
-                            + "' were left out; if they are reserves, " + adviceToChoose(column, Meaning.RESERVE)));
+    }
+
+    /** Such a column may hold the reserves under a misspelt header, so that lots would sell below them. */
+    private void askAboutUnknownAmounts() {
+        if (!questions.isEmpty()) {
+            return;
         }
+        Meaning likeliest = Stream.of(Meaning.START_PRICE, Meaning.RESERVE, Meaning.BUY_NOW)
+                .filter(meaning -> !has(meaning))
+                .findFirst()
+                .orElse(Meaning.VALUE);
+        all.stream()
+                .filter(this::holdsUnknownAmounts)
+                .forEach(column -> ask(
+                        "has amounts in '" + column.label() + "', a column that Gavel does not know",
+                        "say what they are, for example with " + option(column, likeliest) + ", or leave them out with "
+                                + option(column, Meaning.IGNORE),
+                        List.of(column)));
+    }
+
+    /** An unknown word beside a word for a price, as in 'Reserv price', makes a header unknown too. */
+    private boolean holdsUnknownAmounts(Column column) {
+        Vocabulary.Match match = column.match();
+        boolean unknown = !match.known()
+                || !match.whole() && match.scores().keySet().stream().anyMatch(Meaning::isAmount);
+        return kind == ListKind.LOTS && unknown && isFree(column) && column.content().mayBePrices();
     }
 
     /**
@@ -662,7 +683,7 @@ final class Columns {
     }
 
     private void ask(String doubt, String remedy, List<Column> about) {
-        questions.add(new ListQuestion(
+        questions.add(new ListQuestion(ListQuestion.Topic.COLUMNS,
                 doubt, remedy, about.stream().map(Column::letter).toList()));
     }
 
@@ -805,7 +826,7 @@ final class Columns {
                         assigned.keySet().stream()
                                 .filter(meaning -> assigned.get(meaning) == column)
                                 .findFirst()
-                                .orElse(further.getOrDefault(column, Meaning.IGNORE))))
+                                .orElse(further.getOrDefault(column, Meaning.IGNORE)), holdsUnknownAmounts(column)))
                 .toList();
         return new Reading(sheets, table.sheet(), header.firstRow(), columns, rows);
     }

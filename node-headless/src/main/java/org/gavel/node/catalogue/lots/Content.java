@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.gavel.node.catalogue.lots.table.Row;
 import org.gavel.protocol.text.Digits;
+import org.gavel.protocol.text.Money;
 
 /** Judges from the cells of a column which meanings it can have. */
 final class Content {
@@ -167,6 +168,23 @@ final class Content {
     /** Returns whether the cells are numbers that do not merely count the rows. */
     boolean isAmounts() {
         return isNumbers() && !isNumbering();
+    }
+
+    /** Returns whether at least half of the cells that say anything are amounts, and do not merely count the rows. */
+    boolean mayBePrices() {
+        List<Row.Cell> stated =
+                cells.stream().filter(cell -> !Prices.isEmptyOrZero(cell)).toList();
+        long amounts = stated.stream().filter(Content::isAmount).count();
+        return amounts > 0 && amounts * 2 >= stated.size() && !isNumbering() && !isFlags();
+    }
+
+    /** Unlike {@link #isNumber}, this knows currencies that are written as words. */
+    private static boolean isAmount(Row.Cell cell) {
+        try {
+            return isPrice(cell) || Money.parseFromFile(cell.text()) > 0;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     /** Returns whether the cells have a currency or two decimals. */

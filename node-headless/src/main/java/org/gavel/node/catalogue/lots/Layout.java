@@ -26,6 +26,7 @@ final class Layout {
     private final Columns columns;
     private final Prices prices;
     private final List<Row> rows;
+    private final boolean mostRowsHaveMore;
     private final boolean lotsFillSeveralCells;
     private final boolean titlesInCapitals;
 
@@ -34,7 +35,8 @@ final class Layout {
         this.rows = rows;
         this.prices = prices;
         List<Row> full = rows.stream().filter(row -> row.filled() > 1).toList();
-        lotsFillSeveralCells = full.size() * 2 >= rows.size()
+        mostRowsHaveMore = full.size() * 2 >= rows.size();
+        lotsFillSeveralCells = mostRowsHaveMore
                 && full.stream().filter(row -> row.filled() > 2).count() * 3 >= full.size() * 2L;
         titlesInCapitals = (full.isEmpty() ? rows : full)
                                 .stream()
@@ -71,9 +73,17 @@ final class Layout {
                 || numbered && columns.in(row, Meaning.TITLE).merged();
     }
 
-    /** Returns whether a row that is not a lot was taken for a heading, because it has nothing but a title. */
-    boolean isTakenForHeading(int index, List<Lot> above) {
-        return isOwn(rows.get(index), Meaning.TITLE) && !isTotal(rows.get(index), above);
+    /**
+     * Returns whether a row has nothing but a title, and could be a heading as well as a lot without a price. It is
+     * clearly a lot if most rows are like it, or if it ends a list in which lots need no more than a title and a price.
+     */
+    boolean mayBeLotOrHeading(int index, List<Lot> above) {
+        Row row = rows.get(index);
+        return isOwn(row, Meaning.TITLE)
+                && row.filled() == 1
+                && !isTotal(row, above)
+                && !isHeading(index)
+                && (columns.has(Meaning.LOT) || lotsFillSeveralCells || mostRowsHaveMore && index + 1 < rows.size());
     }
 
     /** Returns whether a cell has a value that is not merely merged down from the row above. */
@@ -81,7 +91,7 @@ final class Layout {
         return !columns.in(row, meaning).isEmpty() && !columns.in(row, meaning).merged();
     }
 
-    /** Returns whether a title that is alone in its row is a heading, as opposed to a lot without a price. */
+    /** Returns whether a title that is alone in its row is marked as a heading by its place or its spelling. */
     private boolean isHeading(int index) {
         String title = columns.in(rows.get(index), Meaning.TITLE).text();
         boolean startsBlock = index > 0
@@ -89,8 +99,7 @@ final class Layout {
                 && index + 1 < rows.size()
                 && rows.get(index + 1).number() == rows.get(index).number() + 1
                 && rows.get(index + 1).filled() > 1;
-        return lotsFillSeveralCells
-                || startsBlock
+        return startsBlock
                 || isInCapitals(title) && !titlesInCapitals
                 || DECORATED.matcher(title).matches();
     }

@@ -9,4 +9,11 @@ import java.util.List;
  * @param advice how to answer on the command line
  * @param letters the columns in doubt
  */
-record ListQuestion(String doubt, String advice, List<String> letters) {}
+public record ListQuestion(Topic topic, String doubt, String advice, List<String> letters) {
+    /** Says what a question is about. */
+    public enum Topic {
+        SHEET,
+        COLUMNS,
+        LONE_TITLES
+    }
+}

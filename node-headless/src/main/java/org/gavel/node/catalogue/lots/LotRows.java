@@ -34,18 +34,20 @@ final class LotRows {
     private final Findings findings;
     private final Prices prices;
     private final Prices values;
+    private final LoneTitles loneTitles;
 
     private final List<Lot> lots = new ArrayList<>();
     private final List<String> quantities = new ArrayList<>();
     private final List<String> unreadValues = new ArrayList<>();
     private final Map<Meaning, Set<Integer>> unreadRows = new EnumMap<>(Meaning.class);
-    private final List<String> headingRows = new ArrayList<>();
     private final Map<String, Integer> rowOfLot = new LinkedHashMap<>();
     private final Set<String> namedCurrencies = new LinkedHashSet<>();
     /** The first currency symbol in the amounts, or null. */
     private String currency;
 
-    LotRows(Columns columns, char decimalMark) {
+    /** @param loneTitles what the rows are that may be lots or headings, or null to ask */
+    LotRows(Columns columns, char decimalMark, LoneTitles loneTitles) {
+        this.loneTitles = loneTitles;
         this.columns = columns;
         findings = new Findings(columns);
         List<String> amounts = findings.rows().stream()
@@ -76,12 +78,13 @@ final class LotRows {
     LotList list(String name, Reading reading) throws LotsFileException {
         List<Row> rows = findings.rows();
         Layout layout = new Layout(columns, rows, prices);
+        List<Row> doubtful = new ArrayList<>();
         for (int index = 0; index < rows.size(); index++) {
-            if (!layout.isLot(index, lots)) {
+            boolean inDoubt = layout.mayBeLotOrHeading(index, lots);
+            if (inDoubt && loneTitles == null) {
+                doubtful.add(rows.get(index));
+            } else if (inDoubt ? loneTitles == LoneTitles.HEADINGS : !layout.isLot(index, lots)) {
                 findings.skip(rows.get(index));
-                if (layout.isTakenForHeading(index, lots)) {
-                    headingRows.add(String.valueOf(rows.get(index).number()));
-                }
             } else if (lots.size() == LotList.LOTS_MAX) {
                 throw new LotsFileException(
                         name + " has more than " + LotList.LOTS_MAX
@@ -93,10 +96,25 @@ final class LotRows {
         }
         SplitAmounts.report(columns, findings);
         findings.requireNoMistakes(name, reading);
+        if (!doubtful.isEmpty()) {
+            throw new LotsFileException(name, List.of(questionOn(doubtful)), reading);
+        }
         if (lots.isEmpty()) {
             throw new LotsFileException(name + " has no lots below its header row", reading);
         }
         return new LotList(lots, notes(), reading, currency, List.copyOf(namedCurrencies), unreadRows);
+    }
+
+    private ListQuestion questionOn(List<Row> doubtful) {
+        List<String> each = doubtful.stream()
+                .map(row -> row.number() + " (" + findings.line(row, Meaning.TITLE) + ")")
+                .toList();
+        return new ListQuestion(
+                ListQuestion.Topic.LONE_TITLES,
+                "has nothing but a title in " + (each.size() == 1 ? "row " : "rows ") + Findings.listed(each, ", ")
+                        + ", which may be " + (each.size() == 1 ? "a lot or a heading" : "lots or headings"),
+                columns.advice().settleLoneTitles(columns.has(Meaning.LOT)),
+                List.of());
     }
 
     private Lot lot(Row row) {
@@ -301,11 +319,6 @@ final class LotRows {
 
     private List<String> notes() {
         List<String> notes = new ArrayList<>(findings.notes("lot"));
-        if (!headingRows.isEmpty()) {
-            notes.add("a title alone in its row was taken for a heading ("
-                    + (headingRows.size() == 1 ? "row " : "rows ") + Findings.listed(headingRows, ", ")
-                    + "); if it is a lot, give it a start price or a lot number");
-        }
         if (findings.rows().stream().anyMatch(this::hasPictureInCell)) {
             notes.add(
                     "pictures inside the workbook were left out; save them in a folder, named after their lots, such as 12.jpg");

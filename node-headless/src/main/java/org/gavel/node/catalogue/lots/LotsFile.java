@@ -30,9 +30,10 @@ public final class LotsFile {
      * @param encoding the encoding of a text file, or null
      * @param decimalMark ',' or '.', or 0 to detect it
      * @param columns the meanings that the user chose, by header, by letter or by {@link Reading.Column#key()}
+     * @param loneTitles what the rows are that may be lots or headings, or null to ask
      * @param advice how the user can choose other meanings
      */
-    public record Hints(String sheet, Charset encoding, char decimalMark, Map<String, Meaning> columns, Advice advice) {
+    public record Hints(String sheet, Charset encoding, char decimalMark, Map<String, Meaning> columns, LoneTitles loneTitles, Advice advice) {
         public static final Hints NONE = new Hints(null, null, (char) 0);
 
         public Hints {
@@ -41,7 +42,7 @@ public final class LotsFile {
 
         /** Creates the hints of a command. */
         public Hints(String sheet, Charset encoding, char decimalMark, Map<String, Meaning> columns) {
-            this(sheet, encoding, decimalMark, columns, Advice.OPTIONS);
+            this(sheet, encoding, decimalMark, columns, null, Advice.OPTIONS);
         }
 
         /** Creates hints that leave the meanings of the columns to the reader. */
@@ -50,7 +51,11 @@ public final class LotsFile {
         }
 
         public Hints with(Advice other) {
-            return new Hints(sheet, encoding, decimalMark, columns, other);
+            return new Hints(sheet, encoding, decimalMark, columns, loneTitles, other);
+        }
+
+        public Hints with(LoneTitles other) {
+            return new Hints(sheet, encoding, decimalMark, columns, other, advice);
         }
     }
 
@@ -70,7 +75,7 @@ public final class LotsFile {
      */
     public static LotList read(Path file, Hints hints) throws LotsFileException {
         Found found = find(file, hints, ListKind.LOTS);
-        return new LotRows(found.columns(), hints.decimalMark()).list(found.name(), found.reading());
+        return new LotRows(found.columns(), hints.decimalMark(), hints.loneTitles()).list(found.name(), found.reading());
     }
 
     /**
@@ -154,10 +159,10 @@ public final class LotsFile {
                 .map(sheet -> sheet.table().sheet())
                 .toList();
         if (close.size() > 1) {
-            ListQuestion question = new ListQuestion(
+            ListQuestion question = new ListQuestion(ListQuestion.Topic.SHEET,
                     "has several sheets that could be the list: "
                             + close.stream().map(sheet -> "'" + sheet + "'").collect(Collectors.joining(", ")),
-                    "choose one, for example with --sheet \"" + reading.sheet() + "\"",
+                    hints.advice().chooseSheet(reading.sheet()),
                     List.of());
             throw new LotsFileException(name, List.of(question), reading);
         }

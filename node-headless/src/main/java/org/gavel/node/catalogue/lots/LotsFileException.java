@@ -19,6 +19,7 @@ public final class LotsFileException extends Exception {
     private final transient List<Mistake> mistakes;
     private final transient List<String> askedLetters;
     private final String question;
+    private final ListQuestion.Topic topic;
 
     public LotsFileException(String message) {
         this(message, Reading.NONE, List.of());
@@ -39,6 +40,7 @@ public final class LotsFileException extends Exception {
         this.mistakes = List.copyOf(mistakes);
         askedLetters = List.of();
         question = "";
+        topic = null;
     }
 
     LotsFileException(String name, List<ListQuestion> questions, Reading reading) {
@@ -52,6 +54,7 @@ public final class LotsFileException extends Exception {
                 .distinct()
                 .toList();
         question = questions.stream().map(each -> name + " " + each.doubt()).collect(Collectors.joining(". "));
+        topic = questions.get(0).topic();
     }
 
     /** Returns the likeliest reading, which the user can correct, or {@link Reading#NONE} if the file has no table. */
@@ -64,9 +67,14 @@ public final class LotsFileException extends Exception {
         return mistakes;
     }
 
-    /** Returns whether the user must choose a sheet or the meaning of a column. */
+    /** Returns whether the user must settle something that the file leaves open. */
     public boolean isQuestion() {
         return !question.isEmpty();
+    }
+
+    /** Returns what the question is about, or null if this is not a question. */
+    public ListQuestion.Topic topic() {
+        return topic;
     }
 
     /** Returns the doubt without the advice about options, or an empty text if this is not a question. */
@@ -74,7 +82,7 @@ public final class LotsFileException extends Exception {
         return question;
     }
 
-    /** Returns the letters of the columns in doubt. There are none if the sheet is in doubt. */
+    /** Returns the letters of the columns in doubt. There are none if the question has another topic. */
     public List<String> askedLetters() {
         return askedLetters;
     }

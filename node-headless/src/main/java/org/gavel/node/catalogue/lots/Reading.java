@@ -24,8 +24,9 @@ public record Reading(List<String> sheets, String sheet, int headerRow, List<Col
      * @param index the column's position, counted from 0
      * @param header the header on one line, which is empty if the column has none
      * @param meaning what the column became, or {@link Meaning#IGNORE}
+     * @param undecided true if the column holds amounts of an unknown meaning, which only the user may leave out
      */
-    public record Column(int index, String header, Meaning meaning) {
+    public record Column(int index, String header, Meaning meaning, boolean undecided) {
         /** Returns the column's letter in a spreadsheet. */
         public String letter() {
             return Row.columnName(index);

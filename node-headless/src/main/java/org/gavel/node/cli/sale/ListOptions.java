@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.gavel.node.catalogue.lots.GuestList;
+import org.gavel.node.catalogue.lots.LoneTitles;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.lots.LotsFile;
 import org.gavel.node.catalogue.lots.LotsFileException;
@@ -59,6 +60,12 @@ public final class ListOptions {
             description =
                     "what a column holds, by its header or letter, such as \"Opening=start price\" or C=ignore; repeat it for each column")
     List<String> columns = List.of();
+
+    @Option(
+            names = "--lone-titles",
+            paramLabel = "KIND",
+            description = "what the rows with nothing but a title are, if that is unclear: lots or headings")
+    LoneTitles loneTitles;
 
     /** Reads a list of lots, and refuses it if a sale would. */
     public LotList read(Path file) {
@@ -112,7 +119,7 @@ public final class ListOptions {
                 throw CliException.usage("--column names '" + header + "' twice; give each column one meaning");
             }
         }
-        return new LotsFile.Hints(sheet, charset(), decimal == null ? 0 : decimal.mark, meanings);
+        return new LotsFile.Hints(sheet, charset(), decimal == null ? 0 : decimal.mark, meanings).with(loneTitles);
     }
 
     private Charset charset() {

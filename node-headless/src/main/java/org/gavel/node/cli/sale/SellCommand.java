@@ -206,6 +206,7 @@ public final class SellCommand extends BidderCommand {
         Item.ofSale(id, shown, terms).complaint().ifPresent(complaint -> {
             throw CliException.usage(complaint);
         });
+        printReport(list);
         try {
             open(house, SaleRequest.of(id, shown, terms), closesAtMs, list, pictures, folder);
         } catch (NoAnswerException e) {
@@ -336,7 +337,6 @@ public final class SellCommand extends BidderCommand {
                         ? "; 'clerk " + started.saleId() + "' lets you run it"
                         : closesAtMs.isPresent() ? "" : "; the first lot is open for " + Durations.clock(openMs);
         out(json, what + next);
-        printReport(list);
         list.notesFor(way, currency).forEach(context.lines()::err);
         if (currency.isBlank() && context.interactive() && !json()) {
             context.lines().err("this sale's bills show no currency, even if the list has one; --currency sets it");

@@ -106,15 +106,15 @@ class BuyNowColumnTest {
     void shouldGiveItemsTheirBuyNowPrices() throws Exception {
         String item = "[{\"id\":\"kite\",\"title\":\"Kite\",\"startPriceCents\":800,\"incrementCents\":100,";
 
-        assertThat(ItemsFile.read(file("list.csv", "Item,Buy now~Kite,30~Pin,0.10"))
+        assertThat(ItemsFile.read(file("list.csv", "Item,Buy now~Kite,30~Pin,0.10"), note -> {})
                         .items())
                 .extracting(Item::buyNowCents)
                 .containsExactly(3_000L, 10L);
-        assertThat(ItemsFile.read(file("items.json", item + "\"buyNowCents\":3000}]"))
+        assertThat(ItemsFile.read(file("items.json", item + "\"buyNowCents\":3000}]"), note -> {})
                         .items())
                 .extracting(Item::buyNowCents)
                 .containsExactly(3_000L);
-        assertThatThrownBy(() -> ItemsFile.read(file("items.json", item + "\"buyItNow\":30}]")))
+        assertThatThrownBy(() -> ItemsFile.read(file("items.json", item + "\"buyItNow\":30}]"), note -> {}))
                 .hasMessageContaining("did you mean 'buyNowCents', in cents: 3000");
     }
 }

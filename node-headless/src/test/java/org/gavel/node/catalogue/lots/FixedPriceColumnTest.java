@@ -256,7 +256,7 @@ class FixedPriceColumnTest {
 
     @Test
     void shouldNotAuctionATicketAsASingleItem() {
-        assertThatThrownBy(() -> ItemsFile.read(file("Item,Fixed price~Dinner,25")))
+        assertThatThrownBy(() -> ItemsFile.read(file("Item,Fixed price~Dinner,25"), note -> {}))
                 .hasMessageContaining("only a sale of many lots");
     }
 }
