@@ -98,6 +98,7 @@ final class GuestImport {
     private static Preview preview(GuestList list, Ledger ledger, GuestContacts known) {
         try {
             List<Change> entries = list.namings(ledger);
+            list.requireRoomForContacts(known);
             List<GuestList.Guest> contacts = list.withContacts();
             Preview numbered = list.unnumbered().isEmpty() ? null : numbered(list, ledger, known);
             String text = entries.isEmpty() && contacts.isEmpty() && numbered == null
@@ -189,7 +190,8 @@ final class GuestImport {
         desk.feeds()
                 .withClerkName(() -> desk.notifyFailure(
                         desk.house()
-                                .recordAll(preview.entries(), REASON)
+                                .contacts() // This is refused before anybody is named if the user may not store any.
+                                .thenCompose(allowed -> desk.house().recordAll(preview.entries(), REASON))
                                 .thenCompose(named -> desk.house().contacts())
                                 .thenCompose(known -> desk.house()
                                         .setContacts(GuestList.contactChanges(preview.withContacts(), known)))

@@ -14,10 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
+import org.gavel.protocol.ledger.EntryRules;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.text.Names;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.GuestContacts;
+import org.gavel.protocol.web.WebLimits;
 
 /**
  * A parsed guest list.
@@ -93,12 +96,23 @@ public record GuestList(List<Guest> guests, List<Guest> unnumbered, List<String>
                 guest -> held.computeIfAbsent(Names.storedKey(guest.name()), name -> unlisted.remove(Names.key(name))));
     }
 
-    /** Returns the entries that give these guests' paddles their names. */
+    /**
+     * Returns the entries that give these guests' paddles their names.
+     *
+     * @throws LedgerException if the ledger would refuse any of them
+     */
     public List<Change> namings(Ledger ledger) {
-        return ledger.changes()
+        List<Change> namings = ledger.changes()
                 .guestList(guests.stream()
                         .map(guest -> new Changes.Listed(guest.paddle(), guest.name()))
                         .toList());
+        if (ledger.entries().size() + namings.size() > EntryRules.ENTRIES_MAX) {
+            throw new LedgerException(
+                    LedgerException.Kind.INVALID,
+                    "the ledger has no room for all these guests, so nothing was imported; start a new cluster for"
+                            + " the event");
+        }
+        return namings;
     }
 
     /** Returns a note that names the guests who are skipped unless they are {@link #numbered}. */
@@ -115,6 +129,25 @@ public record GuestList(List<Guest> guests, List<Guest> unnumbered, List<String>
     /** Returns the guests for whom the list has contact details. */
     public List<Guest> withContacts() {
         return guests.stream().filter(guest -> !guest.contact().isEmpty()).toList();
+    }
+
+    /**
+     * Checks that the event can keep this list's contact details, before any guest is named.
+     *
+     * @throws LedgerException if it cannot
+     */
+    public void requireRoomForContacts(GuestContacts known) {
+        long added = withContacts().stream()
+                .filter(guest -> known.of(guest.paddle()).isEmpty())
+                .count();
+        long total = known.byPaddle().size() + added;
+        if (total > WebLimits.CONTACTS_MAX) {
+            throw new LedgerException(
+                    LedgerException.Kind.INVALID,
+                    "with this list, " + total + " paddles would have contact details, but an event keeps those of "
+                            + WebLimits.CONTACTS_MAX + ", so nothing was imported; shorten the list, or leave out its"
+                            + " columns of phone numbers and e-mail addresses");
+        }
     }
 
     /** Returns the contact details that these guests' rows change. An empty cell keeps what is known. */

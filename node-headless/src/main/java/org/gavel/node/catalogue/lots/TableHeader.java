@@ -22,6 +22,9 @@ record TableHeader(int firstRow, int lastRow, List<String> names, int score) {
     private static final int SEARCHED_ROWS = 50;
 
     private static final int KNOWN_COLUMN_SCORE = 40;
+    /** A word with a lower score, such as 'Gift' or 'Prize', may as well be the title of a first lot. */
+    private static final int LONE_WORD_SCORE_MIN = 85;
+
     private static final int NAMED_COLUMN_SCORE = 200;
     /** A row with this many known headers is a header even if it also has numbers, such as years. */
     private static final int CERTAIN_COLUMNS = 3;
@@ -39,7 +42,7 @@ record TableHeader(int firstRow, int lastRow, List<String> names, int score) {
                 .toArray();
         int best = IntStream.of(scores).max().orElse(0);
         if (best == 0) {
-            return byShape(rows, vocabulary);
+            return byOneWord(rows, vocabulary).orElseGet(() -> byShape(rows, vocabulary));
         }
         int at = IntStream.range(0, scores.length)
                 .filter(i -> scores[i] * 3 >= best * 2)
@@ -114,6 +117,20 @@ record TableHeader(int firstRow, int lastRow, List<String> names, int score) {
                                         .count()
                                 * 2
                         > row.filled();
+    }
+
+    /** Finds a header that has one known word, such as 'name, attendance'. It must be the first full row. */
+    private static Optional<TableHeader> byOneWord(List<Row> rows, Vocabulary vocabulary) {
+        return rows.stream()
+                .filter(row -> row.filled() > 1)
+                .findFirst()
+                .filter(row -> row.cells().stream().noneMatch(Content::isNumber))
+                .flatMap(row -> matches(row, vocabulary).stream()
+                        .filter(Vocabulary.Match::whole)
+                        .map(Vocabulary.Match::best)
+                        .filter(score -> score >= LONE_WORD_SCORE_MIN || score >= Columns.DEFINITE && byShape(rows, vocabulary) != NONE)
+                        .max(Integer::compare)
+                        .map(score -> of(row, row, score, vocabulary)));
     }
 
     /** Finds a header in an unknown language: the first full row, if it has no numbers and the next full row has. */

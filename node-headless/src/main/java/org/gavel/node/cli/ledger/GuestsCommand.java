@@ -303,7 +303,10 @@ public final class GuestsCommand extends EntryCommand {
         guests.unnumberedNote().ifPresent(note -> notice(note + "; --number-guests gives them paddles"));
         Ledger before = await(house.ledger());
         List<Change> changes = guests.namings(before);
-        GuestContacts known = await(house.visibleContacts());
+        List<GuestList.Guest> withContacts = guests.withContacts();
+        // Somebody who may not store contact details is refused here, before any guest has been named.
+        GuestContacts known = await(withContacts.isEmpty() ? house.visibleContacts() : house.contacts());
+        guests.requireRoomForContacts(known);
         List<String> inherited = guests.inheritedContacts(before, known);
         if (!inherited.isEmpty() && !yes) {
             Question.ask(context, PlainText.line(String.join("; ", inherited)) + ".", "Import the list?");
@@ -316,7 +319,6 @@ public final class GuestsCommand extends EntryCommand {
             after = recordAndShow(house, change);
         }
         guests.renames(before, known).forEach(this::notice);
-        List<GuestList.Guest> withContacts = guests.withContacts();
         if (!withContacts.isEmpty()) {
             await(house.setContacts(GuestList.contactChanges(withContacts, await(house.contacts()))));
             notice("kept the contact details of " + LedgerTables.count(withContacts.size(), "guest"));
