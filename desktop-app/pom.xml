@@ -421,6 +421,15 @@
               </transformers>
               <filters>
                 <filter>
+                  <!-- Gavel uses only ICU's detector of encodings, which needs none of its 14 MB of data. -->
+                  <artifact>com.ibm.icu:icu4j</artifact>
+                  <includes>
+                    <include>com/ibm/icu/text/CharsetDetector*</include>
+                    <include>com/ibm/icu/text/CharsetMatch*</include>
+                    <include>com/ibm/icu/text/CharsetRecog*</include>
+                  </includes>
+                </filter>
+                <filter>
                   <!-- JNA is used only on Windows. -->
                   <artifact>net.java.dev.jna:jna</artifact>
                   <includes><include>**/*.class</include><include>com/sun/jna/win32-*/**</include></includes>

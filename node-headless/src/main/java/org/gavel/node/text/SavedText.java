@@ -1,25 +1,43 @@
 package org.gavel.node.text;
 
-import java.io.BufferedInputStream;
+import com.ibm.icu.text.CharsetDetector;
+import com.ibm.icu.text.CharsetMatch;
 import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Reads text in UTF-8, UTF-16 or UTF-32, with or without a byte order mark. Any other encoding, such as Windows-1252,
- * causes a {@link java.nio.charset.CharacterCodingException}, because code pages cannot be distinguished reliably and a
- * wrong guess would misspell names.
+ * Turns the bytes of users' files into text. ICU names the encoding.
+ *
+ * <p>The readers here accept only Unicode, and throw a {@link java.nio.charset.CharacterCodingException} otherwise,
+ * because nobody would see a wrong guess of a code page. A list is reviewed, so it may be in any {@link #encodingOf
+ * encoding}.
  */
 public final class SavedText {
-    private static final int SNIFFED_BYTES = 4;
+    private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
+    /** ICU confuses the Latin code pages on short texts, so each of them is read as the commonest one. */
+    private static final Set<String> LATIN =
+            Set.of("ISO-8859-1", "ISO-8859-2", "ISO-8859-9", "windows-1250", "windows-1254");
+    /** ICU reports this confidence for an encoding that is merely possible. */
+    private static final int POSSIBLE = 10;
+
+    private static final int HEAD_BYTES = 8_192;
+    private static final char BYTE_ORDER_MARK = '\ufeff';
     /** This limits text that is read whole, because the length of a device or a pipe is not known in advance. */
-    private static final int CHARS_MAX = 8 << 20;
+    public static final int CHARS_MAX = 8 << 20;
 
     private SavedText() {}
 
@@ -39,35 +57,30 @@ public final class SavedText {
         }
     }
 
-    /** Opens a stream, such as standard input, for reading by lines. */
+    /** Opens a stream, such as standard input, for reading by lines. It waits only for the first bytes. */
     public static BufferedReader lines(InputStream stream) throws IOException {
-        InputStream in = new BufferedInputStream(stream);
-        in.mark(SNIFFED_BYTES);
-        byte[] head = in.readNBytes(2);
-        if (!isAscii(head) || head.length == 2 && head[0] == 'P' && head[1] == 'K') {
-            in.reset();
-            head = in.readNBytes(SNIFFED_BYTES);
-        }
-        in.reset();
-        if (Encoding.starts(head, 'P', 'K', 3, 4) || Encoding.starts(head, 0xd0, 0xcf, 0x11, 0xe0)) {
-            throw new IOException("it is a workbook, a document or an archive, not text");
-        }
-        Encoding encoding = Encoding.of(head);
-        in.skipNBytes(encoding.markBytes);
-        return new BufferedReader(new InputStreamReader(in, encoding.charset.newDecoder()));
+        byte[] buffer = new byte[HEAD_BYTES];
+        byte[] head = Arrays.copyOf(buffer, Math.max(0, stream.read(buffer)));
+        requireText(head);
+        InputStream in = new SequenceInputStream(new ByteArrayInputStream(head), stream);
+        return lines(in, unicodeOf(head).newDecoder());
     }
 
-    /**
-     * Returns whether the first bytes are ASCII, which implies UTF-8. The caller then does not wait for more bytes,
-     * which an interactive user may not send before seeing a reply.
-     */
-    private static boolean isAscii(byte[] head) {
-        for (byte b : head) {
-            if (b <= 0) {
-                return false;
-            }
+    /** Opens a stream whose encoding is known, and skips its byte order mark. */
+    public static BufferedReader lines(InputStream in, CharsetDecoder decoder) throws IOException {
+        BufferedReader reader = new BufferedReader(new InputStreamReader(in, decoder));
+        reader.mark(1);
+        if (reader.read() != BYTE_ORDER_MARK) {
+            reader.reset();
         }
-        return true;
+        return reader;
+    }
+
+    private static void requireText(byte[] head) throws IOException {
+        String signature = new String(head, StandardCharsets.ISO_8859_1);
+        if (signature.startsWith("PK\3\4") || signature.startsWith("\u00d0\u00cf\u0011\u00e0")) {
+            throw new IOException("it is a workbook, a document or an archive, not text");
+        }
     }
 
     /** Reads a whole small file. */
@@ -91,52 +104,27 @@ public final class SavedText {
             return StandardCharsets.UTF_8;
         }
         try (InputStream in = Files.newInputStream(file)) {
-            return Encoding.of(in.readNBytes(SNIFFED_BYTES)).charset;
+            return unicodeOf(in.readNBytes(HEAD_BYTES));
         }
     }
 
-    /** The encoding and the length of the byte order mark, as detected from the first bytes. */
-    private record Encoding(Charset charset, int markBytes) {
-        static Encoding of(byte[] head) {
-            if (starts(head, 0xef, 0xbb, 0xbf)) {
-                return new Encoding(StandardCharsets.UTF_8, 3);
-            }
-            if (starts(head, 0xff, 0xfe, 0, 0)) {
-                return new Encoding(Charset.forName("UTF-32LE"), 4);
-            }
-            if (starts(head, 0, 0, 0xfe, 0xff)) {
-                return new Encoding(Charset.forName("UTF-32BE"), 4);
-            }
-            if (starts(head, 0xff, 0xfe)) {
-                return new Encoding(StandardCharsets.UTF_16LE, 2);
-            }
-            return starts(head, 0xfe, 0xff)
-                    ? new Encoding(StandardCharsets.UTF_16BE, 2)
-                    : new Encoding(withoutMark(head), 0);
-        }
+    /** Returns the encoding of a text. It is Unicode if the bytes allow that, and Windows-1252 if ICU finds no other. */
+    public static Charset encodingOf(byte[] text) {
+        return Stream.of(new CharsetDetector().setText(text).detectAll())
+                .filter(match -> match.getConfidence() > POSSIBLE)
+                .map(CharsetMatch::getName)
+                .min(Comparator.comparing(name -> !name.startsWith("UTF-")))
+                .filter(name -> !LATIN.contains(name) && Charset.isSupported(name))
+                .map(Charset::forName)
+                .orElse(WINDOWS_1252);
+    }
 
-        /**
-         * Detects the encoding without a byte order mark. The text is expected to start with an ASCII character, so the
-         * adjacent zero bytes reveal the character width.
-         */
-        private static Charset withoutMark(byte[] head) {
-            boolean wide = head.length == SNIFFED_BYTES;
-            if (wide && head[0] != 0 && head[1] == 0) {
-                return head[2] == 0 && head[3] == 0 ? Charset.forName("UTF-32LE") : StandardCharsets.UTF_16LE;
-            }
-            if (wide && head[0] == 0 && head[3] != 0) {
-                return head[1] == 0 && head[2] == 0 ? Charset.forName("UTF-32BE") : StandardCharsets.UTF_16BE;
-            }
-            return StandardCharsets.UTF_8;
-        }
+    public static boolean isUnicode(Charset encoding) {
+        return encoding.name().contains("UTF-");
+    }
 
-        private static boolean starts(byte[] head, int... mark) {
-            for (int i = 0; i < mark.length; i++) {
-                if (head.length <= i || (head[i] & 255) != mark[i]) {
-                    return false;
-                }
-            }
-            return true;
-        }
+    private static Charset unicodeOf(byte[] head) {
+        Charset encoding = encodingOf(head);
+        return isUnicode(encoding) ? encoding : StandardCharsets.UTF_8;
     }
 }

@@ -6,7 +6,7 @@
  * Damerau (1964) on the four kinds of typing error.
  *
  * <p>A text is either read as it was meant or rejected with a clear reason, and nothing is guessed silently. Only this
- * package decodes files that users can edit. The exception is a list of lots in a legacy code page, which the user
+ * package decodes files that users can edit. A code page is guessed only for a list of lots or guests, which the user
  * reviews before it is used.
  *
  * <p>The tests are {@code SavedTextTest}, {@code SavedJsonTest} and {@code SpellingTest}.

@@ -1,10 +1,12 @@
 package org.gavel.desktop.screens.checkout;
 
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
@@ -13,6 +15,7 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 import org.gavel.desktop.screens.ledger.LedgerModel;
+import org.gavel.desktop.screens.sale.EncodingChoice;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Ids;
@@ -30,7 +33,7 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.web.GuestContacts;
 
-/** Imports a guest list, after showing how it was read and letting the user choose its sheet and columns. */
+/** Imports a guest list, after showing how it was read and letting the user choose its sheet, encoding and columns. */
 final class GuestImport {
     static final String ID = "checkout-import";
     private static final String REASON = "guest list";
@@ -72,18 +75,17 @@ final class GuestImport {
                         "Choose the guest list, with a column of names",
                         new FileChooser.ExtensionFilter("Guest lists", "*.xlsx", "*.ods", "*.csv", "*.tsv", "*.txt"),
                         new FileChooser.ExtensionFilter("All files", "*")),
-                file -> open(file, null, Map.of()));
+                file -> open(file, LotsFile.Hints.NONE));
     }
 
     /** Reads the file off the FX thread and shows the preview. */
-    void open(Path file, String sheet, Map<String, Meaning> columns) {
+    void open(Path file, LotsFile.Hints hints) {
         Ledger ledger = source.ledger();
-        LotsFile.Hints hints = new LotsFile.Hints(sheet, null, (char) 0, columns);
         desk.notifyFailure(
                 desk.house()
                         .visibleContacts()
                         .thenApplyAsync(known -> read(file, hints, ledger, known))
-                        .thenAcceptAsync(preview -> show(file, preview), desk.ui()),
+                        .thenAcceptAsync(preview -> show(file, hints.encoding(), preview), desk.ui()),
                 "The import cannot be prepared");
     }
 
@@ -106,7 +108,7 @@ final class GuestImport {
                     : summary(list, list.renames(ledger, known));
             return new Preview(
                     list.reading(), entries, contacts, list.guests().isEmpty() ? NO_PADDLES : text, numbered);
-        } catch (LedgerException e) {
+        } catch (LedgerException | IllegalArgumentException e) {
             return new Preview(list.reading(), LedgerModel.sentence(e));
         }
     }
@@ -136,7 +138,8 @@ final class GuestImport {
                 .strip();
     }
 
-    private void show(Path file, Preview preview) {
+    /** @param chosen the encoding that the user has chosen, or null */
+    private void show(Path file, Charset chosen, Preview preview) {
         Reading reading = preview.reading();
         Label result = Labels.wrapping(preview.text(), "callout", preview.isEmpty() ? "warning" : "good");
         result.setMaxWidth(Double.MAX_VALUE);
@@ -147,15 +150,22 @@ final class GuestImport {
         if (reading.sheets().size() > 1) {
             grid.addRow(0, Labels.untruncated("Sheet", "strong"), sheet);
         }
+        EncodingChoice encoding = new EncodingChoice();
+        if (chosen != null || reading.decoding().note().isPresent()) {
+            encoding.select(chosen != null ? chosen : reading.decoding().encoding());
+            grid.addRow(0, Labels.untruncated("Encoding", "strong"), encoding);
+        }
+        Charset shown = encoding.getValue();
         Map<String, Meaning> columns = new HashMap<>();
         Button again = overlay.addButton("Read it this way", () -> {
             boolean sameSheet = sheet.getValue() == null || sheet.getValue().equals(reading.sheet());
-            open(file, sheet.getValue(), sameSheet ? columns : Map.of());
+            boolean sameTable = sameSheet && Objects.equals(encoding.getValue(), shown);
+            open(file, new LotsFile.Hints(sheet.getValue(), sameTable ? chosen : encoding.getValue(), (char) 0, sameTable ? columns : Map.of()));
         });
-        again.setDisable(reading.columns().isEmpty() && reading.sheets().size() < 2);
+        again.setDisable(reading.columns().isEmpty() && reading.sheets().size() < 2 && shown == null);
         List<Button> asShown = new ArrayList<>();
         if (preview.numbered() != null) {
-            Button number = overlay.addButton("Number the guests", () -> show(file, preview.numbered()));
+            Button number = overlay.addButton("Number the guests", () -> show(file, chosen, preview.numbered()));
             number.setId(ID + "-number");
             asShown.add(number);
         }
@@ -165,6 +175,7 @@ final class GuestImport {
         asShown.add(accept);
         // What is imported must be what the preview shows, so a changed choice has to be read first.
         sheet.setOnAction(changed -> asShown.forEach(button -> button.setDisable(true)));
+        encoding.setOnAction(sheet.getOnAction());
         List<String> meanings = Meaning.OF_GUESTS.stream().map(Meaning::words).toList();
         for (Reading.Column column : reading.columns()) {
             ChoiceBox<String> meaning =

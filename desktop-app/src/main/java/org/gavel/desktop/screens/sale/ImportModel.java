@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.sale;
 
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.node.catalogue.lots.Advice;
+import org.gavel.node.catalogue.lots.Decoding;
 import org.gavel.node.catalogue.lots.ListQuestion;
 import org.gavel.node.catalogue.lots.LoneTitles;
 import org.gavel.node.catalogue.lots.LotList;
@@ -22,7 +24,7 @@ import org.gavel.node.catalogue.lots.SaleCheck;
 import org.gavel.node.text.SystemText;
 
 /**
- * A lot list under review: its file, the user's choices of sheet, columns and number format, and what the reader made
+ * A lot list under review: its file, the user's choices of sheet, encoding, columns and number format, and what the reader made
  * of them. Every choice reads the file again in the background. The model uses no controls.
  */
 final class ImportModel {
@@ -67,7 +69,8 @@ final class ImportModel {
         changed.run();
     }
 
-    /** Reads the file again after the user has corrected it. The sheet and the number format are kept. */
+    /** Reads the file again after the user has corrected it. The sheet and the number format are kept, but the
+     * encoding is detected again, because saving may have changed it. */
     void readAgain() {
         chooseSheet(hints.sheet());
     }
@@ -76,9 +79,20 @@ final class ImportModel {
         read(new Hints(sheet, null, hints.decimalMark()));
     }
 
+    /** Reads a text in another encoding. The columns are found again, because their headers may have been garbled. */
+    void chooseEncoding(Charset encoding) {
+        read(new Hints(null, encoding, hints.decimalMark()));
+    }
+
+    /** Returns the encoding that the user chose or should check, which is none for Unicode and for a workbook. */
+    Optional<Charset> encoding() {
+        Decoding decoding = reading().decoding();
+        return Optional.ofNullable(hints.encoding()).or(() -> decoding.note().map(shown -> decoding.encoding()));
+    }
+
     /** @param mark the decimal separator, or 0 to detect it */
     void chooseDecimalMark(char mark) {
-        read(new Hints(hints.sheet(), null, mark, hints.columns()).with(hints.loneTitles()));
+        read(new Hints(hints.sheet(), hints.encoding(), mark, hints.columns()).with(hints.loneTitles()));
     }
 
     /** Gives a column a meaning, which any other column loses. The remaining columns stay as they are shown, except
@@ -87,13 +101,13 @@ final class ImportModel {
         Map<String, Meaning> columns = shownColumns(List.of());
         columns.replaceAll((key, former) -> former == meaning ? Meaning.IGNORE : former);
         columns.put(column.key(), meaning);
-        read(new Hints(reading().sheet(), null, hints.decimalMark(), columns).with(hints.loneTitles()));
+        read(new Hints(reading().sheet(), hints.encoding(), hints.decimalMark(), columns).with(hints.loneTitles()));
     }
 
     /** Answers the reader's question by confirming the sheet, and the columns if the question is about them. */
     void confirm() {
         boolean aboutColumns = !askedLetters().isEmpty();
-        read(new Hints(reading().sheet(), null, hints.decimalMark(), aboutColumns ? shownColumns(askedLetters()) : Map.of()).with(hints.loneTitles()));
+        read(new Hints(reading().sheet(), hints.encoding(), hints.decimalMark(), aboutColumns ? shownColumns(askedLetters()) : Map.of()).with(hints.loneTitles()));
     }
 
     /** Answers the reader's question about the rows that have nothing but a title. */
@@ -241,6 +255,8 @@ final class ImportModel {
             notes.add("Columns left out: " + String.join(", ", columns));
         }
         notes.addAll(result.list().notes());
+        // The words that may be garbled come first, because further notes have to be scrolled into view.
+        reading().decoding().note().filter(notes::remove).ifPresent(note -> notes.add(0, note));
         return notes;
     }
 }

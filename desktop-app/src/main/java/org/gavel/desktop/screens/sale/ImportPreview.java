@@ -61,6 +61,9 @@ final class ImportPreview extends VBox {
     private ChoiceBox<String> decimals;
 
     @FXML
+    private EncodingChoice encodings;
+
+    @FXML
     private Node callout;
 
     @FXML
@@ -116,6 +119,11 @@ final class ImportPreview extends VBox {
         decimals.valueProperty().addListener((property, was, now) -> {
             if (!filling) {
                 model.chooseDecimalMark(DECIMAL_MARKS.charAt(NUMBER_FORMATS.indexOf(now)));
+            }
+        });
+        encodings.valueProperty().addListener((property, was, now) -> {
+            if (!filling) {
+                model.chooseEncoding(now);
             }
         });
         sheets.valueProperty().addListener((property, was, now) -> {
@@ -174,6 +182,8 @@ final class ImportPreview extends VBox {
         }
         sheets.setValue(reading.sheet());
         Visibility.show(reading.sheets().size() > 1, sheetLabel, sheets);
+        model.encoding().ifPresent(encodings::select);
+        Visibility.show(model.encoding().isPresent(), encodings);
         decimals.setValue(NUMBER_FORMATS.get(DECIMAL_MARKS.indexOf(model.decimalMark())));
         filling = false;
     }

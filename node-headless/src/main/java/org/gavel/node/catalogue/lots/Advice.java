@@ -36,6 +36,17 @@ public enum Advice {
                 : "choose one, for example with --sheet \"" + example + "\"";
     }
 
+    /** Tells the user how to have a text read in another encoding. */
+    String chooseEncoding() {
+        return switch (this) {
+            case OPTIONS ->
+                "save it as UTF-8, or name its encoding, such as --encoding MacRoman (a Mac), windows-1250"
+                        + " (Central Europe) or windows-1254 (Turkish)";
+            case MENUS -> "choose another encoding";
+            case FILE -> "save it as UTF-8";
+        };
+    }
+
     /** Tells the user how to say whether rows with only a title are lots or headings. */
     String settleLoneTitles(boolean hasLotNumbers) {
         String forLots = hasLotNumbers ? "give each lot a number" : "give each lot a start price";

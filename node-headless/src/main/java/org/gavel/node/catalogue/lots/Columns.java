@@ -818,7 +818,7 @@ final class Columns {
     }
 
     /** Describes this reading, given the names of all sheets. */
-    Reading reading(List<String> sheets) {
+    Reading reading(List<String> sheets, Decoding decoding) {
         List<Reading.Column> columns = all.stream()
                 .map(column -> new Reading.Column(
                         column.index(),
@@ -828,6 +828,6 @@ final class Columns {
                                 .findFirst()
                                 .orElse(further.getOrDefault(column, Meaning.IGNORE)), holdsUnknownAmounts(column)))
                 .toList();
-        return new Reading(sheets, table.sheet(), header.firstRow(), columns, rows);
+        return new Reading(sheets, table.sheet(), header.firstRow(), columns, rows, decoding);
     }
 }

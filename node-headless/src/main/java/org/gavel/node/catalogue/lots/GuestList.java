@@ -16,7 +16,6 @@ import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.EntryRules;
 import org.gavel.protocol.ledger.Ledger;
-import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.text.Names;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.GuestContacts;
@@ -99,7 +98,7 @@ public record GuestList(List<Guest> guests, List<Guest> unnumbered, List<String>
     /**
      * Returns the entries that give these guests' paddles their names.
      *
-     * @throws LedgerException if the ledger would refuse any of them
+     * @throws IllegalArgumentException if the ledger has no room for all of them
      */
     public List<Change> namings(Ledger ledger) {
         List<Change> namings = ledger.changes()
@@ -107,8 +106,7 @@ public record GuestList(List<Guest> guests, List<Guest> unnumbered, List<String>
                         .map(guest -> new Changes.Listed(guest.paddle(), guest.name()))
                         .toList());
         if (ledger.entries().size() + namings.size() > EntryRules.ENTRIES_MAX) {
-            throw new LedgerException(
-                    LedgerException.Kind.INVALID,
+            throw new IllegalArgumentException(
                     "the ledger has no room for all these guests, so nothing was imported; start a new cluster for"
                             + " the event");
         }
@@ -134,7 +132,7 @@ public record GuestList(List<Guest> guests, List<Guest> unnumbered, List<String>
     /**
      * Checks that the event can keep this list's contact details, before any guest is named.
      *
-     * @throws LedgerException if it cannot
+     * @throws IllegalArgumentException if it cannot
      */
     public void requireRoomForContacts(GuestContacts known) {
         long added = withContacts().stream()
@@ -142,8 +140,7 @@ public record GuestList(List<Guest> guests, List<Guest> unnumbered, List<String>
                 .count();
         long total = known.byPaddle().size() + added;
         if (total > WebLimits.CONTACTS_MAX) {
-            throw new LedgerException(
-                    LedgerException.Kind.INVALID,
+            throw new IllegalArgumentException(
                     "with this list, " + total + " paddles would have contact details, but an event keeps those of "
                             + WebLimits.CONTACTS_MAX + ", so nothing was imported; shorten the list, or leave out its"
                             + " columns of phone numbers and e-mail addresses");

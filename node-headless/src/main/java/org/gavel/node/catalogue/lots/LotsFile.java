@@ -124,14 +124,14 @@ public final class LotsFile {
 
     /** Picks the separator that gives the best header, or else the most regular rows. */
     private static Found inText(Path file, String name, Hints hints, ListKind kind) throws IOException {
-        Columns best = new TextTable(file, hints.encoding())
-                .readings().stream()
+        TextTable text = new TextTable(file, hints.encoding(), hints.advice());
+        Columns best = text.readings().stream()
                         .map(table -> new Columns(table, kind, hints.columns(), hints.advice()))
                         .max(Comparator.comparingInt(
                                         (Columns columns) -> columns.header().score())
                                 .thenComparingLong(columns -> columns.table().regularRows()))
                         .orElseThrow();
-        return new Found(name, best, best.reading(List.of()));
+        return new Found(name, best, best.reading(List.of(), text.decoding()));
     }
 
     /** Picks the sheet that is most clearly a list, and asks if another is as clearly one. */
@@ -153,7 +153,7 @@ public final class LotsFile {
                         .thenComparing(columns -> !columns.rows().isEmpty())
                         .thenComparingInt(columns -> columns.header().score()))
                 .orElseThrow(() -> new LotsFileException(name + " has no visible sheet"));
-        Reading reading = best.reading(workbook.names());
+        Reading reading = best.reading(workbook.names(), Decoding.NONE);
         List<String> close = sheets.stream()
                 .filter(sheet -> likeness(sheet) == likeness(best) && likeness(sheet) != Likeness.NONE)
                 .map(sheet -> sheet.table().sheet())

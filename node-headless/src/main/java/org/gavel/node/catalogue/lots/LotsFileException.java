@@ -35,7 +35,7 @@ public final class LotsFileException extends Exception {
     }
 
     LotsFileException(String message, Reading reading, List<Mistake> mistakes) {
-        super(message);
+        super(message + noteOnEncoding(reading));
         this.reading = reading;
         this.mistakes = List.copyOf(mistakes);
         askedLetters = List.of();
@@ -46,7 +46,7 @@ public final class LotsFileException extends Exception {
     LotsFileException(String name, List<ListQuestion> questions, Reading reading) {
         super(questions.stream()
                 .map(each -> name + " " + each.doubt() + "; " + each.advice())
-                .collect(Collectors.joining("\n")));
+                .collect(Collectors.joining("\n")) + noteOnEncoding(reading));
         this.reading = reading;
         mistakes = List.of();
         askedLetters = questions.stream()
@@ -55,6 +55,11 @@ public final class LotsFileException extends Exception {
                 .toList();
         question = questions.stream().map(each -> name + " " + each.doubt()).collect(Collectors.joining(". "));
         topic = questions.get(0).topic();
+    }
+
+    /** A wrong code page garbles headers and currency signs, so it may be the cause of any refusal. */
+    private static String noteOnEncoding(Reading reading) {
+        return reading.decoding().note().map(note -> "\n" + note).orElse("");
     }
 
     /** Returns the likeliest reading, which the user can correct, or {@link Reading#NONE} if the file has no table. */

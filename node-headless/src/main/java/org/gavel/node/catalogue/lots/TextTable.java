@@ -1,15 +1,20 @@
 package org.gavel.node.catalogue.lots;
 
+import java.io.BufferedReader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.StringReader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CodingErrorAction;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
@@ -25,35 +30,52 @@ final class TextTable {
     /** Excel's optional first line declares the separator and is not a row of the list. */
     private static final String SEPARATOR_LINE = "sep=";
 
+    /** A spreadsheet that has formatted whole columns saves a million rows like this. */
+    private static final Pattern EMPTY_ROW = Pattern.compile("(?:[\\t;|, ]|\"\")*+");
+
     private final String text;
-    private final List<String> notes = new ArrayList<>();
+    private final Decoding decoding;
 
     /**
-     * Reads a file.
+     * Reads a file. If the encoding is detected, a byte that it lacks is reported when its cell is read.
      *
-     * @param encoding the file's encoding, or null to detect it
+     * @param chosen the file's encoding, or null to detect it
      */
-    TextTable(Path file, Charset encoding) throws IOException {
-        text = encoding != null ? Files.readString(file, encoding).replaceFirst("^\\uFEFF", "") : read(file);
+    TextTable(Path file, Charset chosen, Advice advice) throws IOException {
+        byte[] bytes;
+        try (InputStream in = Files.newInputStream(file)) {
+            bytes = in.readNBytes((int) LotsFile.FILE_BYTES_MAX);
+        }
+        Charset encoding = chosen == null ? SavedText.encodingOf(bytes) : chosen;
+        CodingErrorAction onError = chosen == null ? CodingErrorAction.REPLACE : CodingErrorAction.REPORT;
+        CharsetDecoder decoder = encoding.newDecoder().onMalformedInput(onError).onUnmappableCharacter(onError);
+        try {
+            text = withoutPadding(SavedText.lines(new ByteArrayInputStream(bytes), decoder));
+        } catch (CharacterCodingException e) {
+            throw new IOException("it is not text in " + encoding.name() + "; " + advice.chooseEncoding(), e);
+        }
+        decoding = Decoding.of(text, encoding, advice);
     }
 
-    private String read(Path file) throws IOException {
-        try {
-            return SavedText.read(file);
-        } catch (CharacterCodingException e) {
-            byte[] bytes = Files.readAllBytes(file);
-            String unicode = new String(bytes, StandardCharsets.UTF_8);
-            if (CodePage.isDamagedUnicode(unicode)) {
-                return unicode; // A corrupted character is reported when its cell is read.
+    /** Shrinks each empty row to its line break, which keeps the numbers of the rows, and drops those at the end. */
+    private static String withoutPadding(BufferedReader in) throws IOException {
+        StringBuilder text = new StringBuilder();
+        int emptyRows = 0;
+        for (String line = in.readLine(); line != null; line = in.readLine()) {
+            if (EMPTY_ROW.matcher(line).matches()) {
+                emptyRows++;
+            } else if (text.length() + emptyRows + line.length() > SavedText.CHARS_MAX) {
+                throw new IOException("it has more than " + SavedText.CHARS_MAX + " characters; is it the right file?");
+            } else {
+                text.append("\n".repeat(emptyRows)).append(line).append('\n');
+                emptyRows = 0;
             }
-            Charset page = CodePage.of(bytes)
-                    .orElseThrow(
-                            () -> new IOException(
-                                    "its character encoding was not recognised; save it as UTF-8, or use --encoding on the command line"));
-            notes.add("read as " + page.displayName()
-                    + "; if characters look wrong, save the list as UTF-8, or use --encoding on the command line");
-            return new String(bytes, page);
         }
+        return text.toString();
+    }
+
+    Decoding decoding() {
+        return decoding;
     }
 
     /** Parses the text once for each possible separator. The caller picks the result whose header fits best. */
@@ -102,6 +124,6 @@ final class TextTable {
         Row last = rows.get(rows.size() - 1);
         boolean closed = last.cell(0).text().equals(END);
         return new Table(
-                null, separator, closed ? rows.subList(0, rows.size() - 1) : rows, notes, closed ? 0 : last.number());
+                null, separator, closed ? rows.subList(0, rows.size() - 1) : rows, decoding.note().stream().toList(), closed ? 0 : last.number());
     }
 }

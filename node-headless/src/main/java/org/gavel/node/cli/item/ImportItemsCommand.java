@@ -75,6 +75,7 @@ final class ImportItemsCommand extends BidderCommand {
             }
             LotList list = reading.readUnchecked(file);
             list.report().forEach(context.lines()::err);
+            reading.confirmEncoding(context, list.reading());
             return new Source(
                     ListedItems.toImport(list, file).items(),
                     list.namedCurrencies(),

@@ -18,6 +18,7 @@ import org.gavel.node.client.SalePaddle;
 import org.gavel.node.client.StandingBids;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.Digits;
@@ -299,14 +300,22 @@ public final class GuestsCommand extends EntryCommand {
 
     private void importList(AuctionHouse house, GuestList listed) {
         listed.report().forEach(this::notice);
+        if (!yes) {
+            list.confirmEncoding(context, listed.reading());
+        }
         GuestList guests = withPaddles(house, listed);
         guests.unnumberedNote().ifPresent(note -> notice(note + "; --number-guests gives them paddles"));
         Ledger before = await(house.ledger());
-        List<Change> changes = guests.namings(before);
         List<GuestList.Guest> withContacts = guests.withContacts();
         // Somebody who may not store contact details is refused here, before any guest has been named.
         GuestContacts known = await(withContacts.isEmpty() ? house.visibleContacts() : house.contacts());
-        guests.requireRoomForContacts(known);
+        List<Change> changes;
+        try {
+            guests.requireRoomForContacts(known);
+            changes = guests.namings(before);
+        } catch (IllegalArgumentException e) {
+            throw new RefusedException(e.getMessage());
+        }
         List<String> inherited = guests.inheritedContacts(before, known);
         if (!inherited.isEmpty() && !yes) {
             Question.ask(context, PlainText.line(String.join("; ", inherited)) + ".", "Import the list?");

@@ -15,7 +15,10 @@ import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.lots.LotsFile;
 import org.gavel.node.catalogue.lots.LotsFileException;
 import org.gavel.node.catalogue.lots.Meaning;
+import org.gavel.node.catalogue.lots.Reading;
 import org.gavel.node.catalogue.lots.SaleCheck;
+import org.gavel.node.cli.command.CommandContext;
+import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.text.SystemText;
@@ -91,6 +94,13 @@ public final class ListOptions {
             return LotsFile.readGuests(file, hints(Meaning.OF_GUESTS));
         } catch (LotsFileException e) {
             throw refusal(e);
+        }
+    }
+
+    /** Lets a person at a terminal stop the command if the words that the list's report has shown are garbled. */
+    public void confirmEncoding(CommandContext context, Reading reading) {
+        if (encoding == null && reading.decoding().note().isPresent() && Question.isWelcome(context)) {
+            Question.ask(context, "The list's encoding is a guess.", "Are the words above spelt correctly?");
         }
     }
 

@@ -207,6 +207,7 @@ public final class SellCommand extends BidderCommand {
             throw CliException.usage(complaint);
         });
         printReport(list);
+        reading.confirmEncoding(context, list.reading());
         try {
             open(house, SaleRequest.of(id, shown, terms), closesAtMs, list, pictures, folder);
         } catch (NoAnswerException e) {

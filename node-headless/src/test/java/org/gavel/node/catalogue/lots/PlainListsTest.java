@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.gavel.node.catalogue.lots.GuestList.Guest;
 import org.gavel.node.catalogue.lots.LotsFile.Hints;
-import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.web.WebLimits;
@@ -62,7 +61,7 @@ class PlainListsTest {
 
         list.requireRoomForContacts(new GuestContacts(Map.of(1, contact)));
         assertThatThrownBy(() -> list.requireRoomForContacts(new GuestContacts(Map.of(9_000, contact))))
-                .isInstanceOf(LedgerException.class)
+                .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("nothing was imported");
     }
 }

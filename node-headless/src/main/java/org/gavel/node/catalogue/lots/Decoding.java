@@ -1,0 +1,40 @@
+package org.gavel.node.catalogue.lots;
+
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.gavel.node.text.SavedText;
+
+/**
+ * Says how the bytes of a list became text.
+ *
+ * @param encoding the encoding in which the list was read, or null for a workbook
+ * @param note shows the words that a wrong code page would garble; it is empty for Unicode, which is never in doubt
+ */
+public record Decoding(Charset encoding, Optional<String> note) {
+    static final Decoding NONE = new Decoding(null, Optional.empty());
+
+    private static final int WORDS_SHOWN_MAX = 12;
+    private static final Pattern WORD = Pattern.compile("[^\\s\\p{Cc};,|\"]{1,30}");
+
+    static Decoding of(String text, Charset encoding, Advice advice) {
+        if (SavedText.isUnicode(encoding)) {
+            return new Decoding(encoding, Optional.empty());
+        }
+        List<String> words = WORD.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .filter(word -> word.chars().anyMatch(c -> c > Byte.MAX_VALUE))
+                .distinct()
+                .limit(WORDS_SHOWN_MAX)
+                .toList();
+        return new Decoding(
+                encoding,
+                words.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of("the list is not Unicode, and was read as " + encoding.name() + ": "
+                                + String.join(", ", words) + "; if these words look wrong, " + advice.chooseEncoding()));
+    }
+}
