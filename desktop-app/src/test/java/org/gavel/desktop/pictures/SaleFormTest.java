@@ -3,12 +3,14 @@ package org.gavel.desktop.pictures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import javafx.scene.text.Text;
+import org.gavel.desktop.screens.sale.EncodingChoice;
 import org.gavel.desktop.screens.sale.SaleForm;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.testing.VirtualTime;
@@ -34,6 +36,19 @@ class SaleFormTest {
             assertThat(TestWindow.call(() -> drawnInPreview(studio)))
                     .anyMatch(text -> text.contains("250.50") && text.contains("CHF"))
                     .anyMatch(text -> text.contains("12,500.00") && text.contains("CHF"));
+        }
+    }
+
+    @Test
+    void shouldLetTheUserChooseTheEncodingOfAList(@TempDir Path folder) throws IOException {
+        Charset turkish = Charset.forName("windows-1254");
+        Path list = Files.writeString(folder.resolve("fair.csv"), "Item;Start\nBakır tepsi;40\nGümüş kolye;90\n", turkish);
+        try (Studio studio = new Studio(1_200, 780)) {
+            fillIn(studio, list);
+            assertThat(studio.text("import-details")).contains("Bakýr");
+            TestWindow.run(() -> ((EncodingChoice) studio.app().scene().lookup("#import-encoding")).select(turkish));
+
+            studio.awaitText("#import-details", "Bakır");
         }
     }
 

@@ -21,7 +21,7 @@ class LicencesIT {
             Path folder = jar.getPath("META-INF/licences");
             assertThat(folder.resolve("licences.txt"))
                     .content(StandardCharsets.UTF_8)
-                    .contains(library)
+                    .contains(library, "UNICODE LICENSE V3")
                     .doesNotContain("org.junit");
             assertThat(folder.resolve("standard/apache_v2.txt")).isNotEmptyFile();
             try (Stream<Path> texts = Files.list(folder.resolve("standard"))) {

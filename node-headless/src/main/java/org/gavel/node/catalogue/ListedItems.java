@@ -106,7 +106,7 @@ public final class ListedItems {
                 lot.reserveCents(),
                 null,
                 lot.buyNowCents(),
-                currency);
+                currency.isEmpty() ? null : currency);
     }
 
     /** Truncates a text with an ellipsis. The organiser's list keeps the full text. */

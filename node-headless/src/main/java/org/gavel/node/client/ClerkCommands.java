@@ -1,8 +1,10 @@
 package org.gavel.node.client;
 
 import java.util.concurrent.CompletableFuture;
+import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 
@@ -35,7 +37,8 @@ public final class ClerkCommands {
     public static CompletableFuture<Void> require(AuctionHouse house, String saleId, SaleWord command) {
         return house.say(saleId, command).thenAccept(result -> {
             if (!result.accepted()) {
-                throw new RefusedException(result.reason());
+                boolean isCurrency = ReasonCode.WRONG_CURRENCY.code().equals(result.reasonCode());
+                throw new RefusedException(isCurrency ? RefusalCode.WRONG_CURRENCY : RefusalCode.OTHER, result.reason());
             }
         });
     }

@@ -23,6 +23,7 @@ import org.gavel.node.text.SystemText;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.disk.StoreContents;
+import org.gavel.protocol.text.Currencies;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -45,6 +46,9 @@ final class StartingItems {
 
     private final Consumer<String> onNotice;
     private final UUID digest;
+    /** Earlier versions stored this for a list that names its currency only by a code or in a header. */
+    private final UUID digestWithoutCurrency;
+
     /** The ring that was found to differ, or an empty string. */
     private String reported = "";
 
@@ -54,8 +58,19 @@ final class StartingItems {
         this.list = list;
         this.unreadable = unreadable;
         this.onNotice = onNotice;
-        List<Item> sorted = list.stream().sorted(Comparator.comparing(Item::id)).toList();
-        digest = UUID.nameUUIDFromBytes(JsonFields.bytes(Json.object("items", Json.array(sorted, Item::toJson))));
+        digest = digest(list);
+        digestWithoutCurrency =
+                digest(list.stream().map(item -> inCurrency(item, null)).toList());
+    }
+
+    private static UUID digest(List<Item> items) {
+        List<Item> sorted = items.stream().sorted(Comparator.comparing(Item::id)).toList();
+        return UUID.nameUUIDFromBytes(JsonFields.bytes(Json.object("items", Json.array(sorted, Item::toJson))));
+    }
+
+    private static Item inCurrency(Item item, String currency) {
+        return new Item(item.id(), item.title(), item.description(), item.startPriceCents(), item.incrementCents(),
+                item.reserveCents(), item.sale(), item.buyNowCents(), currency);
     }
 
     /** Reads the node's file, or takes the samples if it has none. */
@@ -115,7 +130,7 @@ final class StartingItems {
 
     /** Compares the file with the ring of the running node. Returns false, and says why, if the node must exit. */
     boolean mayServe(RingState ring, Store store) {
-        String match = match(ring);
+        String match = match(ring, digest);
         if (unreadable != null || !ring.items().hasCatalogue() || hasMatched(ring, store) || match.equals(reported)) {
             return true;
         }
@@ -129,12 +144,12 @@ final class StartingItems {
         return source.unattended();
     }
 
-    private String match(RingState ring) {
-        return Long.toHexString(ring.view().id().foundation()) + " " + digest;
+    private String match(RingState ring, UUID items) {
+        return Long.toHexString(ring.view().id().foundation()) + " " + items;
     }
 
     private boolean hasMatched(RingState ring, Store store) {
-        return store.fact(MATCHED).equals(Optional.of(match(ring)));
+        return store.fact(MATCHED).filter(List.of(match(ring, digest), match(ring, digestWithoutCurrency))::contains).isPresent();
     }
 
     private Optional<String> objection(RingState ring, Store store) {
@@ -160,13 +175,20 @@ final class StartingItems {
                         + " 'item edit', 'item import' and 'item remove'. " + NEW_CLUSTER);
     }
 
+    /** The cluster may hold an item without its list's currency, or with another spelling of it. */
+    private static boolean isSame(Item held, Item listed) {
+        return listed != null
+                && held.equals(inCurrency(listed, held.currency()))
+                && (held.currency() == null || Currencies.isSpelling(listed.currencyOrEmpty(), held.currency()));
+    }
+
     /** Returns the IDs that only one side has, or that have other terms. What is sold can no longer go wrong. */
     private List<String> differing(List<CatalogueItem> stock) {
         Map<String, Item> open = new LinkedHashMap<>();
         list.forEach(item -> open.put(item.id(), item));
         for (CatalogueItem held : stock) {
             Item item = held.item();
-            if (held.status() == ItemStatus.SOLD || item.equals(open.get(item.id()))) {
+            if (held.status() == ItemStatus.SOLD || isSame(item, open.get(item.id()))) {
                 open.remove(item.id());
             } else if (item.sale() == null) {
                 open.putIfAbsent(item.id(), item);

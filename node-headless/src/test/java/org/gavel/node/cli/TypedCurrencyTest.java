@@ -10,6 +10,8 @@ import org.gavel.node.cli.output.ExitCode;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Types amounts in dollars where the prices are in euros. None may be recorded as that many euros. */
 class TypedCurrencyTest {
@@ -84,19 +86,56 @@ class TypedCurrencyTest {
         assertThat(desk.run("checkout 4 --json")).contains("\"owedCents\":10000");
     }
 
-    @Test
-    void shouldSayThatAListNamesAnotherCurrency() throws IOException {
-        Files.writeString(folder.resolve("signs.csv"), "lot,title,start price\n1,Lamp,$40\n");
-        Files.writeString(folder.resolve("codes.csv"), "lot,title,start price\n2,Rug,€9\n3,Vase,20 USD\n");
-        Files.writeString(folder.resolve("euros.csv"), "lot,title,start price\n4,Jar,€9\n");
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "start price\n2,Rug,$20",
+                "start price\n2,Rug,20 USD",
+                "Start price (USD)\n2,Rug,20",
+                "Start price in dollars\n2,Rug,20",
+                "start price,Reserve $\n2,Rug,20,30",
+                "start price,value\n2,Rug,20,$30"
+            })
+    void shouldRefuseAListInAnotherCurrency(String rest) throws IOException {
+        Files.writeString(folder.resolve("other.csv"), "lot,title," + rest);
+        Files.writeString(folder.resolve("euros.csv"), "lot,title,Start price (Euro)\n4,Jar,€9\n");
         desk.run("event set --currency EUR");
+        desk.run("sell @lots.csv --way silent --each 1h --name fair");
 
-        assertThat(desk.run("sell @signs.csv --way silent --each 1h --name fair --currency EUR"))
-                .contains("prices in $ count as EUR");
-        assertThat(desk.run("sell @codes.csv --into fair-1")).contains("prices in USD count as EUR");
-        assertThat(desk.run("item import @signs.csv")).contains("prices in $ count as EUR");
-        assertThat(desk.run("sell @euros.csv --into fair-1") + desk.run("item import @euros.csv"))
-                .doesNotContain("count as");
+        assertRefused(
+                "sell @other.csv --way silent --each 1h --name other",
+                "sell @other.csv --into fair-1",
+                "sell @other.csv --into fair-1 --dry-run",
+                "item import @other.csv",
+                "event lot fair-1 --title Rug --start-price $20");
+
+        assertThat(desk.run("sell @euros.csv --into fair-1")).contains("1 added");
+        assertThat(desk.run("item import @euros.csv")).contains("added 1 item");
+    }
+
+    @Test
+    void shouldNeverAddTheSalesOfListsInDifferentCurrencies() throws IOException {
+        Files.writeString(folder.resolve("euros.csv"), "lot,title,start price\n1,Jar,€20\n");
+        Files.writeString(folder.resolve("dollars.csv"), "lot,title,start price ($)\n1,Rug,30\n");
+        desk.run("guests 4 Deniz");
+        for (String sale : List.of("euros-1", "dollars-2")) {
+            String name = sale.split("-")[0];
+            desk.run("sell @" + name + ".csv --way live --name " + name);
+            List.of("4 30", "sold", "end").forEach(line -> desk.run("clerk " + sale + " " + line));
+            desk.world.run(5_000);
+        }
+
+        assertThat(desk.run("checkout 4 --json"))
+                .contains("\"currency\":\"€\"", "\"currency\":\"$\"", "\"owedCents\":3000")
+                .doesNotContain("6000");
+    }
+
+    @Test
+    void shouldRecogniseARepeatedSaleThatGotItsCurrencyFromTheCluster() {
+        desk.run("event set --currency ₺");
+        desk.run("sell @lots.csv --way live --name fair --prepare");
+
+        assertThat(desk.run("sell @lots.csv --way live --name fair")).contains("sale fair-1");
     }
 
     @Test

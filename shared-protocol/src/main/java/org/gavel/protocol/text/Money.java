@@ -2,7 +2,6 @@ package org.gavel.protocol.text;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /**
  * Reads and writes amounts for the terminal, files and programs. Amounts are whole cents in a {@code long}, in every
@@ -51,11 +50,6 @@ public final class Money {
                 .map(amount ->
                         AmountParts.of(UnicodeCharacters.plainDigits(amount).strip(), "").currency())
                 .toList());
-    }
-
-    /** Returns a note if a file's prices name other currencies than the one in which they will count. */
-    public static Optional<String> noteOnCurrencies(List<String> named, String currency) {
-        return named.stream().flatMap(one -> Currencies.objection(one, currency).stream()).findFirst();
     }
 
     /** Reads an amount from a file, where {@code 1,250} is as ambiguous as {@code 1.250}. */

@@ -28,6 +28,7 @@ import org.gavel.node.catalogue.lots.LotsFile;
 import org.gavel.node.catalogue.lots.LotsFileException;
 import org.gavel.node.catalogue.lots.Meaning;
 import org.gavel.node.catalogue.lots.Reading;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
@@ -108,8 +109,8 @@ final class GuestImport {
                     : summary(list, list.renames(ledger, known));
             return new Preview(
                     list.reading(), entries, contacts, list.guests().isEmpty() ? NO_PADDLES : text, numbered);
-        } catch (LedgerException | IllegalArgumentException e) {
-            return new Preview(list.reading(), LedgerModel.sentence(e));
+        } catch (LedgerException | RefusedException e) {
+            return new Preview(list.reading(), LedgerModel.sentence(e.getMessage()));
         }
     }
 

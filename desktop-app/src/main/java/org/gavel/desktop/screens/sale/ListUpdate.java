@@ -46,7 +46,7 @@ final class ListUpdate {
     List<String> notes() {
         return list == null
                 ? List.of()
-                : list.notesFor(sale.info().saleWay(), sale.info().currency()).stream()
+                : list.noteFor(sale.info().saleWay()).stream()
                         .map(LedgerModel::sentence)
                         .toList();
     }

@@ -25,6 +25,7 @@ import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.text.ClockTimes;
+import org.gavel.protocol.text.Currencies;
 import org.gavel.protocol.text.Digits;
 
 /** A sale in preparation: its lot list, its terms as typed, and any remaining error. It uses no controls. */
@@ -47,6 +48,7 @@ final class SaleDraft {
     private String softClose = "30s";
     private String premium = "";
     private String currency = "";
+    private String usualCurrency = "";
 
     SaleDraft(AppClock clock) {
         this.clock = clock;
@@ -75,7 +77,15 @@ final class SaleDraft {
     }
 
     MoneyFormat money() {
-        return new MoneyFormat(currency);
+        return new MoneyFormat(expectedCurrency().isEmpty() ? listedCurrency() : expectedCurrency());
+    }
+
+    private String expectedCurrency() {
+        return currency.isEmpty() ? usualCurrency : currency;
+    }
+
+    private String listedCurrency() {
+        return list == null ? "" : list.currency();
     }
 
     List<SaleLot> lots() {
@@ -141,6 +151,11 @@ final class SaleDraft {
         currency = text.strip();
     }
 
+    /** Takes note of the event's currency. The request asks for none while the form still shows that one. */
+    void usualCurrency(String text) {
+        usualCurrency = text;
+    }
+
     /** Takes note of the auctions that exist, because no two unfinished ones can have the same short name. */
     void beside(List<AuctionInfo> auctions) {
         others = auctions;
@@ -174,6 +189,10 @@ final class SaleDraft {
         if (list == null && file != null) {
             return "The sale can open when the list is in order.";
         }
+        if (Currencies.objection(listedCurrency(), expectedCurrency()).isPresent() && !expectedCurrency().isEmpty()) {
+            return "The list's prices are in " + listedCurrency() + ", but the sale is in " + expectedCurrency()
+                    + ". Correct the list, or change the sale's currency.";
+        }
         if (title.isEmpty()) {
             return "Give the sale a title, which the guests will see.";
         }
@@ -185,7 +204,7 @@ final class SaleDraft {
     }
 
     SaleRequest request() {
-        return SaleRequest.of(name(), title, terms());
+        return SaleRequest.of(name(), title, terms()).listedIn(listedCurrency());
     }
 
     private SaleTerms terms() {
@@ -200,7 +219,7 @@ final class SaleDraft {
                 way == SaleWay.SILENT ? time("Gap between lots", stagger) : 0,
                 live ? 0 : time("Soft close", softClose),
                 permille(),
-                currency,
+                currency.equals(usualCurrency) ? "" : currency,
                 Steps.USUAL);
     }
 

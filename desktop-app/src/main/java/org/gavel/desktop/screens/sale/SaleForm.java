@@ -233,7 +233,7 @@ public final class SaleForm extends VBox {
                 desk.letters().get());
         List<String> notes = new ArrayList<>(model.notes());
         if (list != null) {
-            list.notesFor(draft.way(), draft.money().currency()).forEach(note -> notes.add(LedgerModel.sentence(note)));
+            list.noteFor(draft.way()).ifPresent(note -> notes.add(LedgerModel.sentence(note)));
         }
         preview.show(list == null ? "" : draft.summary(), notes);
         choose.getStyleClass().remove("accent");
@@ -288,6 +288,7 @@ public final class SaleForm extends VBox {
         Visibility.show(!inEvent, example);
         if (currency.getText().equals(usualCurrency)) {
             usualCurrency = desk.event().map(EventStatus::currency).orElse("");
+            draft.usualCurrency(usualCurrency);
             currency.setText(usualCurrency);
         }
         choose.requestFocus();

@@ -53,8 +53,8 @@ public final class SaleStart {
                 form.failed(complaint);
                 return;
             }
-            SaleWord lots = SaleWord.lots(form.draft().lots());
             SaleRequest request = form.draft().request();
+            SaleWord lots = SaleWord.lots(form.draft().lots()).in(request.listedCurrency());
             form.showProgress("Creating the sale…");
             Attempt attempt = new Attempt(form, request, form.draft().closing(), lots);
             unanswered = null;

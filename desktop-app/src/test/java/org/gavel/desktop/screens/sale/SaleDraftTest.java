@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.Map;
 import org.gavel.desktop.testing.ManualClock;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.node.catalogue.lots.Reading;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -36,6 +38,21 @@ class SaleDraftTest {
         draft.setList(null, null);
         assertThat(draft.firstError()).isEmpty();
         assertThat(draft.lots()).isEmpty();
+    }
+
+    @Test
+    void shouldSendTheListsCurrencyAndAskForAnotherOnlyIfTheUserDoes() {
+        List<Lot> lots = List.of(new Lot("1", LotTexts.of("Lamp", null), 2_000L, null, null, 2, null));
+        draft.setList(Path.of("list.csv"), new LotList(lots, List.of(), Reading.NONE, "$", Map.of()));
+        draft.usualCurrency("€");
+        draft.currency("€");
+        assertThat(draft.firstError()).startsWith("The list's prices are in $, but the sale is in €");
+        assertThat(draft.request().terms().currency()).isEmpty();
+        assertThat(draft.request().listedCurrency()).isEqualTo("$");
+
+        draft.currency("USD");
+        assertThat(draft.firstError()).isEmpty();
+        assertThat(draft.request().terms().currency()).isEqualTo("USD");
     }
 
     @Test

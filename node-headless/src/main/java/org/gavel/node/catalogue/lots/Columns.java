@@ -285,12 +285,14 @@ final class Columns {
                         List.of(column)));
     }
 
-    /** An unknown word beside a word for a price, as in 'Reserv price', makes a header unknown too. */
+    /** An unknown word beside a vague word for a price, as in 'Reserv price', makes a header unknown too. */
     private boolean holdsUnknownAmounts(Column column) {
         Vocabulary.Match match = column.match();
         boolean unknown = !match.known()
-                || !match.whole() && match.scores().keySet().stream().anyMatch(Meaning::isAmount);
-        return kind == ListKind.LOTS && unknown && isFree(column) && column.content().mayBePrices();
+                || !match.whole() && match.best() < DEFINITE && match.scores().keySet().stream().anyMatch(Meaning::isAmount);
+        // Cells beyond the header of a text are reported as a mistake of their rows.
+        boolean surplus = table.isText() && header.firstRow() > 0 && column.index() >= header.names().size();
+        return kind == ListKind.LOTS && unknown && !surplus && isFree(column) && column.content().mayBePrices();
     }
 
     /**
@@ -506,8 +508,8 @@ final class Columns {
 
     private void settleValue() {
         free().stream()
-                .filter(column -> column.match().value() && column.content().hasNumber())
-                .min(Comparator.comparing(column -> !column.match().whole()))
+                .filter(column -> column.match().value() && (column.content().hasNumber() || column.content().isEmpty() && column.match().whole()))
+                .min(Comparator.comparing((Column column) -> column.content().isEmpty()).thenComparing(column -> !column.match().whole()))
                 .ifPresent(column -> assigned.putIfAbsent(Meaning.VALUE, column));
     }
 

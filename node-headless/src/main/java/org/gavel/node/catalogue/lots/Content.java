@@ -74,7 +74,7 @@ final class Content {
     /** Returns by how much the cells lower the score that the header gives to a meaning. */
     int penalty(Meaning meaning) {
         if (cells.isEmpty()) {
-            return meaning.isAmount() || meaning.isFreeText() ? UNUSED : IMPOSSIBLE;
+            return meaning.isAmount() || meaning.isFreeText() || meaning == Meaning.QUANTITY ? UNUSED : IMPOSSIBLE;
         }
         return switch (meaning) {
             case LOT, PADDLE -> (mostly(Content::isCode) && !isFlags() ? 0 : CONTRADICTED) + (repeats() ? DOUBTFUL : 0);

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.EntryRules;
@@ -98,7 +99,7 @@ public record GuestList(List<Guest> guests, List<Guest> unnumbered, List<String>
     /**
      * Returns the entries that give these guests' paddles their names.
      *
-     * @throws IllegalArgumentException if the ledger has no room for all of them
+     * @throws RefusedException if the ledger has no room for all of them
      */
     public List<Change> namings(Ledger ledger) {
         List<Change> namings = ledger.changes()
@@ -106,7 +107,7 @@ public record GuestList(List<Guest> guests, List<Guest> unnumbered, List<String>
                         .map(guest -> new Changes.Listed(guest.paddle(), guest.name()))
                         .toList());
         if (ledger.entries().size() + namings.size() > EntryRules.ENTRIES_MAX) {
-            throw new IllegalArgumentException(
+            throw new RefusedException(
                     "the ledger has no room for all these guests, so nothing was imported; start a new cluster for"
                             + " the event");
         }
@@ -132,7 +133,7 @@ public record GuestList(List<Guest> guests, List<Guest> unnumbered, List<String>
     /**
      * Checks that the event can keep this list's contact details, before any guest is named.
      *
-     * @throws IllegalArgumentException if it cannot
+     * @throws RefusedException if it cannot
      */
     public void requireRoomForContacts(GuestContacts known) {
         long added = withContacts().stream()
@@ -140,7 +141,7 @@ public record GuestList(List<Guest> guests, List<Guest> unnumbered, List<String>
                 .count();
         long total = known.byPaddle().size() + added;
         if (total > WebLimits.CONTACTS_MAX) {
-            throw new IllegalArgumentException(
+            throw new RefusedException(
                     "with this list, " + total + " paddles would have contact details, but an event keeps those of "
                             + WebLimits.CONTACTS_MAX + ", so nothing was imported; shorten the list, or leave out its"
                             + " columns of phone numbers and e-mail addresses");

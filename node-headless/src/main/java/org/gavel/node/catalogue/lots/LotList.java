@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.SaleWay;
-import org.gavel.protocol.text.Money;
 
 /**
  * A parsed list of lots.
@@ -14,24 +13,22 @@ import org.gavel.protocol.text.Money;
  * @param lots the lots in the list's order, with unique numbers
  * @param notes messages about what was skipped or assumed, for the user to review before the sale
  * @param reading which sheet was read and which column became what
- * @param currency the currency symbol of the amounts, or null if they have none
- * @param namedCurrencies every symbol, code and word with which the amounts name a currency
+ * @param currency the currency that the headers and cells of the amounts name, or an empty string
  * @param unreadRows for each meaning, the rows whose cells were left out with a note
  */
 public record LotList(
-        List<Lot> lots, List<String> notes, Reading reading, String currency, List<String> namedCurrencies, Map<Meaning, Set<Integer>> unreadRows) {
+        List<Lot> lots, List<String> notes, Reading reading, String currency, Map<Meaning, Set<Integer>> unreadRows) {
     /** A long evening sale has about 800 lots. */
     public static final int LOTS_MAX = 1_000;
 
     public LotList {
         lots = List.copyOf(lots);
         notes = List.copyOf(notes);
-        namedCurrencies = List.copyOf(namedCurrencies);
     }
 
     /** Creates a list that did not come from a file. */
     public LotList(List<Lot> lots, List<String> notes) {
-        this(lots, notes, Reading.NONE, null, List.of(), Map.of());
+        this(lots, notes, Reading.NONE, "", Map.of());
     }
 
     /** Returns whether the lot numbers come from the list. Otherwise they are only the positions of the rows. */
@@ -52,13 +49,8 @@ public record LotList(
         return has(meaning) && !unreadRows.getOrDefault(meaning, Set.of()).contains(lot.row());
     }
 
-    /** Returns notes on the prices that a sale of this kind and currency would not offer as they are written. */
-    public List<String> notesFor(SaleWay way, String saleCurrency) {
-        return Stream.concat(noteOnBuyNow(way).stream(), Money.noteOnCurrencies(namedCurrencies, saleCurrency).stream())
-                .toList();
-    }
-
-    private Optional<String> noteOnBuyNow(SaleWay way) {
+    /** Returns a note if a sale of this kind would not offer the list's buy-now prices. */
+    public Optional<String> noteFor(SaleWay way) {
         long priced = lots.stream().filter(lot -> lot.buyNowCents() != null).count();
         return way != SaleWay.LIVE || priced == 0
                 ? Optional.empty()

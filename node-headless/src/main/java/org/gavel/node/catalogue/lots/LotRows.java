@@ -4,14 +4,12 @@ import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.table.Row;
@@ -34,6 +32,7 @@ final class LotRows {
     private final Findings findings;
     private final Prices prices;
     private final Prices values;
+    private final ListCurrency currency;
     private final LoneTitles loneTitles;
 
     private final List<Lot> lots = new ArrayList<>();
@@ -41,9 +40,6 @@ final class LotRows {
     private final List<String> unreadValues = new ArrayList<>();
     private final Map<Meaning, Set<Integer>> unreadRows = new EnumMap<>(Meaning.class);
     private final Map<String, Integer> rowOfLot = new LinkedHashMap<>();
-    private final Set<String> namedCurrencies = new LinkedHashSet<>();
-    /** The first currency symbol in the amounts, or null. */
-    private String currency;
 
     /** @param loneTitles what the rows are that may be lots or headings, or null to ask */
     LotRows(Columns columns, char decimalMark, LoneTitles loneTitles) {
@@ -59,15 +55,17 @@ final class LotRows {
                 .filter(cell -> cell.number() == null)
                 .map(Row.Cell::text)
                 .toList();
-        prices = new Prices(amounts, decimalMark, columns.table().separator());
+        currency = new ListCurrency(columns, findings);
+        // Commas between the cells suggest that those in amounts mark thousands, unless three decimals are usual.
+        char separator = currency.mayHaveThousandths(amounts) ? 0 : columns.table().separator();
+        prices = new Prices(amounts, decimalMark, separator);
         Stream<String> valueTexts = findings.rows().stream()
                 .map(row -> columns.in(row, Meaning.VALUE))
                 .filter(cell -> cell.number() == null)
                 .map(Row.Cell::text);
         values = new Prices(
                 Stream.concat(amounts.stream(), valueTexts).toList(),
-                decimalMark,
-                columns.table().separator());
+                decimalMark, separator);
     }
 
     /**
@@ -102,7 +100,7 @@ final class LotRows {
         if (lots.isEmpty()) {
             throw new LotsFileException(name + " has no lots below its header row", reading);
         }
-        return new LotList(lots, notes(), reading, currency, List.copyOf(namedCurrencies), unreadRows);
+        return new LotList(lots, notes(), reading, currency.name(), unreadRows);
     }
 
     private ListQuestion questionOn(List<Row> doubtful) {
@@ -177,7 +175,11 @@ final class LotRows {
         Row.Cell cell = columns.in(row, Meaning.VALUE);
         try {
             Long cents = values.cents(cell);
-            return cents == null || cents == 0 ? null : cents;
+            if (cents == null || cents == 0) {
+                return null;
+            }
+            currency.add(row, Meaning.VALUE);
+            return cents;
         } catch (IllegalArgumentException e) {
             unreadValues.add(number + " (" + TableHeader.oneLine(cell.text()) + ")");
             leaveOut(row, Meaning.VALUE);
@@ -287,21 +289,8 @@ final class LotRows {
             Long cents = findings.isUsable(row, meaning)
                     ? prices.cents(meaning == Meaning.STEP ? withoutPlus(cell) : cell)
                     : null;
-            String named = cents == null ? "" : Money.currencyIn(List.of(cell.text()));
-            if (!named.isEmpty()) {
-                namedCurrencies.add(named);
-            }
-            Matcher symbol = CURRENCY.matcher(cell.text());
-            if (cents != null && symbol.find()) {
-                String found = Normalizer.normalize(symbol.group(), Normalizer.Form.NFKC);
-                currency = currency == null ? found : currency;
-                if (!found.equals(currency)) {
-                    findings.mistake(
-                            row,
-                            meaning,
-                            "'" + cell.text() + "' is not in " + currency
-                                    + " like the amounts before it; a sale has one currency");
-                }
+            if (cents != null) {
+                currency.add(row, meaning);
             }
             return cents;
         } catch (IllegalArgumentException e) {

@@ -1,8 +1,10 @@
 package org.gavel.node.catalogue.lots;
 
+import java.util.List;
 import java.util.Objects;
 import org.gavel.node.catalogue.lots.table.Row;
 import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.PlainText;
 
 /**
@@ -22,10 +24,19 @@ public final class TypedCells {
 
     /** Returns an amount such as 12,50, +5 or '$5 each', or 0 for words such as 'no reserve'. */
     public static long cents(String typed, String currency, AmountNotation notation) {
-        Row.Cell cell = new Row.Cell(line(typed).replaceFirst("^\\+(?=.)", ""), null);
+        Row.Cell cell = amountCell(typed);
         return Prices.isEmpty(cell)
                 ? 0
                 : notation.parse(Prices.withoutUnit(cell).text(), currency);
+    }
+
+    /** Returns the currency that stands beside an amount, or an empty string. */
+    public static String currency(String typed) {
+        return Money.currencyIn(List.of(Prices.withoutUnit(amountCell(typed)).text()));
+    }
+
+    private static Row.Cell amountCell(String typed) {
+        return new Row.Cell(line(typed).replaceFirst("^\\+(?=.)", ""), null);
     }
 
     /** Returns a quantity, or 0 if there is no limit. */

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import org.gavel.node.catalogue.lots.TypedCells;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClerkCommands;
 import org.gavel.protocol.auction.LotField;
@@ -20,6 +21,7 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.text.Currencies;
 
 /**
  * A person's change of one lot, or a new lot. Only the parts that the person has changed are applied to the lot as it
@@ -30,6 +32,9 @@ public final class LotEdit {
     private final String number;
     private final SaleLot seen;
     private final String currency;
+    /** The currency that stood beside the changed amounts, or an empty string. */
+    private final String namedCurrency;
+
     private final AmountNotation notation;
     private final Map<LotPart, Object> changes = new EnumMap<>(LotPart.class);
 
@@ -47,6 +52,10 @@ public final class LotEdit {
                 changes.put(part, part.parse(typed.get(part), currency, notation));
             }
         }
+        namedCurrency = Currencies.common(changes.keySet().stream()
+                .filter(part -> changes.get(part) instanceof Long && part != LotPart.QUANTITY)
+                .map(part -> TypedCells.currency(typed.get(part)))
+                .toList());
         changes.entrySet()
                 .removeIf(change -> change.getValue().equals(change.getKey().of(seen)));
         appliedTo(seen);
@@ -91,7 +100,7 @@ public final class LotEdit {
 
     /** Returns what the edit does to the sale. */
     public MergePlan plan(SaleInfo sale, LongFunction<String> money) {
-        return MergePlan.of(sale, List.of(appliedTo(sale.listed(number))), true, money);
+        return MergePlan.of(sale, List.of(appliedTo(sale.listed(number))), true, namedCurrency, money);
     }
 
     /** Sends the edit, and returns the lot as it is afterwards. The sale refuses if it no longer has this state. */
@@ -104,7 +113,7 @@ public final class LotEdit {
         SaleLot wanted = appliedTo(present);
         return wanted.equals(present)
                 ? CompletableFuture.completedFuture(wanted)
-                : ClerkCommands.require(house, sale.saleId(), SaleWord.edit(wanted, present))
+                : ClerkCommands.require(house, sale.saleId(), SaleWord.edit(wanted, present).in(namedCurrency))
                         .thenApply(done -> wanted);
     }
 

@@ -20,6 +20,7 @@ import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.text.Currencies;
 import org.gavel.protocol.text.LotNumbers;
 
 /**
@@ -27,8 +28,9 @@ import org.gavel.protocol.text.LotNumbers;
  * matched by title, and the others are appended under unused numbers.
  *
  * @param changes one change for each row, in the order in which the rows are sent
+ * @param currency the currency that the rows name, or an empty string
  */
-public record MergePlan(List<LotChange> changes) {
+public record MergePlan(List<LotChange> changes, String currency) {
     public MergePlan {
         changes = List.copyOf(changes);
     }
@@ -36,9 +38,13 @@ public record MergePlan(List<LotChange> changes) {
     /**
      * Plans the update of a sale from a list. A column that the list lacks changes nothing.
      *
-     * @throws IllegalArgumentException if a row does not fit the parts of its lot that stay
+     * @throws IllegalArgumentException if the sale would refuse the list for its currency, or for a row that does not
+     *     fit the parts of its lot that stay
      */
     public static MergePlan of(SaleInfo sale, LotList list, LongFunction<String> money) {
+        Currencies.objection(list.currency(), sale.currency()).ifPresent(objection -> {
+            throw new IllegalArgumentException(objection);
+        });
         List<SaleLot> rows = list.lots().stream().map(Lot::toSell).toList();
         List<SaleLot> numbered = list.hasLotNumbers()
                 ? respelt(rows, sale)
@@ -53,11 +59,11 @@ public record MergePlan(List<LotChange> changes) {
             });
             merged.add(lot);
         }
-        return of(sale, merged, list.hasLotNumbers(), money);
+        return of(sale, merged, list.hasLotNumbers(), list.currency(), money);
     }
 
     /** @param rows complete lots, under the numbers that they have in the sale */
-    static MergePlan of(SaleInfo sale, List<SaleLot> rows, boolean hasLotNumbers, LongFunction<String> money) {
+    static MergePlan of(SaleInfo sale, List<SaleLot> rows, boolean hasLotNumbers, String currency, LongFunction<String> money) {
         Map<String, Long> lotsByTitle = sale.lots().stream()
                 .collect(Collectors.groupingBy(lot -> Titles.key(lot.title()), Collectors.counting()));
         Map<String, Long> rowsByTitle =
@@ -74,7 +80,7 @@ public record MergePlan(List<LotChange> changes) {
             // A sale inserts a new lot after the row above it, and appends the new lots that lead the list.
             changes.sort(Comparator.comparing(change -> change.kind() != Kind.ADD));
         }
-        return new MergePlan(changes);
+        return new MergePlan(changes, currency);
     }
 
     /** A spreadsheet turns 002 into 2. Such a row gets the sale's number, unless another row means that lot too. */
@@ -98,7 +104,7 @@ public record MergePlan(List<LotChange> changes) {
 
     /** Returns the command that carries out the plan. */
     public SaleWord command() {
-        return SaleWord.lots(changes.stream().map(LotChange::lot).toList());
+        return SaleWord.lots(changes.stream().map(LotChange::lot).toList()).in(currency);
     }
 
     public long added() {

@@ -13,6 +13,7 @@ import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.text.Currencies;
 import org.gavel.protocol.text.Money;
 
 /**
@@ -80,9 +81,16 @@ public record SaleOpening(String saleId, long group, Stage stage) {
     private static boolean isSame(SaleInfo sale, SaleRequest request, List<SaleLot> lots) {
         return sale.clerks().indexOf(sale.you()) == 0
                 && sale.title().equals(request.title())
-                && request.terms().equals(sale.terms())
+                && request.terms().withCurrency(sale.currency()).equals(sale.terms())
+                && mayMean(request.terms().currency(), sale)
+                && mayMean(request.listedCurrency(), sale)
                 && (sale.lots().isEmpty()
                         || sale.lots().size() == lots.size() && lots.stream().allMatch(row -> hasLot(sale, row)));
+    }
+
+    /** The manager gives a sale its currency, so a request that names none or spells it otherwise is the same. */
+    private static boolean mayMean(String currency, SaleInfo sale) {
+        return currency.isBlank() || Currencies.isSpelling(currency, sale.currency());
     }
 
     private static boolean hasLot(SaleInfo sale, SaleLot row) {

@@ -2,20 +2,17 @@ package org.gavel.node.cli.item;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import org.gavel.node.catalogue.ItemsFile;
 import org.gavel.node.catalogue.ListedItems;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.lots.LotsFileException;
 import org.gavel.node.cli.command.BidderCommand;
-import org.gavel.node.cli.command.ItemCurrency;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.sale.ListOptions;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.ImportResult;
-import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.PlainText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,16 +40,12 @@ final class ImportItemsCommand extends BidderCommand {
     @Mixin
     ListOptions reading;
 
-    /** Holds a file's items, the currencies that it names, and the advice on giving the items other IDs. */
-    private record Source(List<Item> items, List<String> currencies, String remedy) {}
+    /** Holds a file's items, and the advice on giving the items other IDs. */
+    private record Source(List<Item> items, String remedy) {}
 
     @Override
     public int run(AuctionHouse house) {
         Source source = read();
-        if (!source.currencies().isEmpty()) {
-            Money.noteOnCurrencies(source.currencies(), ItemCurrency.ofEvent(house))
-                    .ifPresent(context.lines()::err);
-        }
         ImportResult result = await(house.importItems(source.items()));
         out(result, "added " + summary(result.added()));
         if (!json() && !result.existing().isEmpty()) {
@@ -66,19 +59,13 @@ final class ImportItemsCommand extends BidderCommand {
     private Source read() {
         try {
             if (!ItemsFile.hasListExtension(file)) {
-                List<Item> items = ItemsFile.readJson(file, "check the path").items();
-                List<String> currencies = items.stream()
-                        .map(Item::currency)
-                        .filter(Objects::nonNull)
-                        .toList();
-                return new Source(items, currencies, "give them other IDs");
+                return new Source(ItemsFile.readJson(file, "check the path").items(), "give them other IDs");
             }
             LotList list = reading.readUnchecked(file);
             list.report().forEach(context.lines()::err);
             reading.confirmEncoding(context, list.reading());
             return new Source(
                     ListedItems.toImport(list, file).items(),
-                    list.namedCurrencies(),
                     list.hasLotNumbers()
                             ? "give them other lot numbers, or ignore that column (as in --column Lot=ignore), which"
                                     + " derives every row's ID from its title"

@@ -18,7 +18,6 @@ import org.gavel.node.client.SalePaddle;
 import org.gavel.node.client.StandingBids;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.Digits;
@@ -309,13 +308,8 @@ public final class GuestsCommand extends EntryCommand {
         List<GuestList.Guest> withContacts = guests.withContacts();
         // Somebody who may not store contact details is refused here, before any guest has been named.
         GuestContacts known = await(withContacts.isEmpty() ? house.visibleContacts() : house.contacts());
-        List<Change> changes;
-        try {
-            guests.requireRoomForContacts(known);
-            changes = guests.namings(before);
-        } catch (IllegalArgumentException e) {
-            throw new RefusedException(e.getMessage());
-        }
+        guests.requireRoomForContacts(known);
+        List<Change> changes = guests.namings(before);
         List<String> inherited = guests.inheritedContacts(before, known);
         if (!inherited.isEmpty() && !yes) {
             Question.ask(context, PlainText.line(String.join("; ", inherited)) + ".", "Import the list?");

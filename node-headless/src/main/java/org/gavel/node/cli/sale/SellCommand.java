@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.merge.SaleOpening;
@@ -39,8 +40,8 @@ import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
-import org.gavel.protocol.ledger.Amount;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.text.Currencies;
+import org.gavel.protocol.text.TypedAmount;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -136,7 +137,7 @@ public final class SellCommand extends BidderCommand {
             names = "--currency",
             paramLabel = "SIGN",
             defaultValue = "",
-            description = "the currency shown beside prices, such as EUR")
+            description = "the sale's currency, such as EUR (default: the event's, or else the list's)")
     String currency;
 
     @Option(
@@ -206,10 +207,12 @@ public final class SellCommand extends BidderCommand {
         Item.ofSale(id, shown, terms).complaint().ifPresent(complaint -> {
             throw CliException.usage(complaint);
         });
+        SaleRequest request = SaleRequest.of(id, shown, terms).listedIn(namedCurrency(list));
         printReport(list);
+        list.noteFor(way).ifPresent(context.lines()::err);
         reading.confirmEncoding(context, list.reading());
         try {
-            open(house, SaleRequest.of(id, shown, terms), closesAtMs, list, pictures, folder);
+            open(house, request, closesAtMs, list, pictures, folder);
         } catch (NoAnswerException e) {
             throw new NoAnswerException(e.getMessage()
                     + "; run the same command again now, which completes this sale and creates no second one unless"
@@ -261,7 +264,7 @@ public final class SellCommand extends BidderCommand {
             await(ClerkCommands.require(house, sale.saleId(), SaleWord.closes(closesAtMs.getAsLong())));
         }
         if (sale.stage() == SaleOpening.Stage.CREATED) {
-            sendLotsOrEnd(house, sale.saleId(), lots);
+            sendLotsOrEnd(house, sale.saleId(), SaleWord.lots(lots).in(request.listedCurrency()));
         }
         // The pictures come first, so that no lot's time runs while they are scaled.
         Optional<Runnable> pictureResult = folder.map(files -> pictures.publishOrWarn(sale.saleId(), files));
@@ -287,7 +290,7 @@ public final class SellCommand extends BidderCommand {
         same.put("--stagger", staggerMs == terms.staggerMs());
         same.put("--soft-close", softCloseMs == terms.softCloseMs());
         same.put("--premium", premiumPermille == terms.premiumPermille());
-        same.put("--currency", Amount.currencyKey(currency).equals(Amount.currencyKey(terms.currency())));
+        same.put("--currency", Currencies.isSpelling(currency, terms.currency()));
         same.put("--steps", steps().equals(terms.steps()));
         // Only a silent sale that has begun opens late lots by itself.
         same.put("--prepare", terms.way() != SaleWay.SILENT || sale.phase() == SalePhase.PREPARED);
@@ -306,9 +309,9 @@ public final class SellCommand extends BidderCommand {
     }
 
     /** Ends the new sale if it refuses its lots, because an empty sale would keep its name and its nodes. */
-    private static void sendLotsOrEnd(AuctionHouse house, String sale, List<SaleLot> lots) {
+    private static void sendLotsOrEnd(AuctionHouse house, String sale, SaleWord lots) {
         try {
-            await(ClerkCommands.require(house, sale, SaleWord.lots(lots)));
+            await(ClerkCommands.require(house, sale, lots));
         } catch (RefusedException refusal) {
             await(house.say(sale, SaleWord.end()).exceptionally(failure -> null));
             throw refusal;
@@ -338,14 +341,22 @@ public final class SellCommand extends BidderCommand {
                         ? "; 'clerk " + started.saleId() + "' lets you run it"
                         : closesAtMs.isPresent() ? "" : "; the first lot is open for " + Durations.clock(openMs);
         out(json, what + next);
-        list.notesFor(way, currency).forEach(context.lines()::err);
-        if (currency.isBlank() && context.interactive() && !json()) {
-            context.lines().err("this sale's bills show no currency, even if the list has one; --currency sets it");
-        }
     }
 
     private void printReport(LotList list) {
         list.report().forEach(note -> context.lines().err(SystemText.name(file) + ": " + note));
+    }
+
+    /** Returns the currency that the list and {@code --steps} name, which the manager compares with the sale's. */
+    private String namedCurrency(LotList list) {
+        Stream<String> ofSteps = steps.stream()
+                .flatMap(row -> Stream.of(row.split(":", 2)))
+                .map(amount -> TypedAmount.parse(amount).currency());
+        try {
+            return Currencies.common(Stream.concat(Stream.of(list.currency()), ofSteps).toList());
+        } catch (IllegalArgumentException e) {
+            throw new CliException(ExitCode.USAGE, "--steps: " + e.getMessage(), e);
+        }
     }
 
     private Steps steps() {
@@ -357,7 +368,7 @@ public final class SellCommand extends BidderCommand {
                         "--steps must be pairs of price and increment, such as 0:1,20:2,100:5, not '" + row + "'");
             }
             try {
-                table.add(new Steps.Step(Money.parse(parts[0], currency), Money.parse(parts[1], currency)));
+                table.add(new Steps.Step(TypedAmount.parse(parts[0]).cents(), TypedAmount.parse(parts[1]).cents()));
             } catch (IllegalArgumentException e) {
                 throw new CliException(ExitCode.USAGE, "--steps: " + e.getMessage(), e);
             }

@@ -57,8 +57,8 @@ class ColumnsTest {
             Item,Start,Reserve~Kite,8,No reserve~Drum,5,n/a~Hat,2,4                      | 1 Kite 800~2 Drum 500~3 Hat 200 400
             Item;Start~Fan;¥2,000~Bowl;900円                                             | 1 Fan 200000~2 Bowl 90000
             Kavel;Omschrijving;Waarde;Inzet~1;Vlieger;20;€ 1.000                         | 1 Vlieger 100000
-            Item,Donor,Start~Toys,,~Kite,Total,8~Drum,Band,5~Total so far,,99            | 1 Kite 800~2 Drum 500
-            Item,Start~TOYS,~Kite,8~Drum,~Total body workout,5                           | 1 Kite 800~2 Drum null~3 Total body workout 500
+            Item,Donor,Start~Toys:,,~Kite,Total,8~Drum,Band,5~Total so far,,99           | 1 Kite 800~2 Drum 500
+            Item,Start~TOYS,~Kite,8~Total body workout,5~Drum,                           | 1 Kite 800~2 Total body workout 500~3 Drum null
             Title,Surname,Item,Start~Dr.,One,Kite,8~Ms,Two,Drum,5                        | 1 Kite 800~2 Drum 500
             Item,Price,Lowest bid,Reserved price~Kite,20,8,9                             | 1 Kite 800 900
             Item,Value,Price~Kite,20,8                                                   | 1 Kite 800
@@ -128,11 +128,9 @@ class ColumnsTest {
     }
 
     @Test
-    void shouldNoteAmountsThatCouldBeReserves() throws IOException, LotsFileException {
-        assertThat(read("Item,Start,Value,Threshold~Kite,8,20,12", Map.of()).notes())
-                .singleElement()
-                .asString()
-                .contains("--column \"Threshold=reserve\"");
+    void shouldAskAboutAmountsThatCouldBeReserves() {
+        assertThatThrownBy(() -> read("Item,Start,Value,Threshold~Kite,8,20,12", Map.of()))
+                .hasMessageContaining("--column \"Threshold=reserve\"");
     }
 
     @Test

@@ -181,7 +181,7 @@ class LotsFileTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"Gewinn;Spender\nFahrrad;Anna\nTorte;Ben\n", "Prize,Recipient,\nFahrrad,Anna,\nTorte,Ben,\n"})
+            strings = {"Gewinn;Quelle\nFahrrad;Anna\nTorte;Ben\n", "Prize,Recipient,\nFahrrad,Anna,\nTorte,Ben,\n"})
     void shouldQuoteAFirstRowThatMayBeAHeaderAndReadItAsAdvised(String list) throws IOException, LotsFileException {
         String word = list.split("[;,]")[0];
         assertRefused(list, "begins with '" + word + "', '", "--column \"" + word + "=title\"", "--column \"A=title\"");

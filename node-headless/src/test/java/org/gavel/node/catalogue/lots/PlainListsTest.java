@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.gavel.node.catalogue.lots.GuestList.Guest;
 import org.gavel.node.catalogue.lots.LotsFile.Hints;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.web.WebLimits;
@@ -61,7 +62,7 @@ class PlainListsTest {
 
         list.requireRoomForContacts(new GuestContacts(Map.of(1, contact)));
         assertThatThrownBy(() -> list.requireRoomForContacts(new GuestContacts(Map.of(9_000, contact))))
-                .isInstanceOf(IllegalArgumentException.class)
+                .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("nothing was imported");
     }
 }

@@ -88,10 +88,10 @@ class PartialListTest {
 
     @Test
     void shouldRemoveOnlyWhatAnEmptyCellRemoves() throws Exception {
-        List<SaleLot> after = update("lot;title;reserve;value\n1;Quilt;;priceless\n2;Quilt;650;");
+        List<SaleLot> after = update("lot;title;reserve;value\n1;Quilt;;priceless\n2;Quilt;650;\n3;Raffle;;4");
 
         assertThat(after).extracting(SaleLot::reserveCents).containsExactly(0L, 65_000L, 0L);
-        assertThat(after).extracting(SaleLot::valueCents).containsExactly(70_000L, 0L, 0L);
+        assertThat(after).extracting(SaleLot::valueCents).containsExactly(70_000L, 0L, 400L);
         assertThat(after).extracting(SaleLot::openingCents).containsExactly(5_000L, 6_000L, 500L);
     }
 
@@ -101,6 +101,7 @@ class PartialListTest {
         assertThat(update("lot;title;quantity\n3;Raffle;80").get(2))
                 .extracting(SaleLot::fixedPriceCents, SaleLot::quantity)
                 .containsExactly(600L, 80);
+        assertThat(update("lot;title;quantity\n3;Raffle;").get(2).quantity()).isZero();
     }
 
     @Test

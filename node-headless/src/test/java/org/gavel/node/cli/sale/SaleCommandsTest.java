@@ -271,7 +271,6 @@ class SaleCommandsTest {
             $ sell FILE --way live --name hall --as clara
             sale hall-1: 3 lots, live; 'clerk hall-1' lets you run it
             ! READING
-            ! this sale's bills show no currency, even if the list has one; --currency sets it
             $ clerk hall-1 --as clara
             lot 1 Lamp: asking 40.00
             lot 1 Lamp, 40.00 by paddle 47: asking 42.00

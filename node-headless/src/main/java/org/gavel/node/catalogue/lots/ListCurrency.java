@@ -1,0 +1,83 @@
+package org.gavel.node.catalogue.lots;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import org.gavel.node.catalogue.lots.table.Row;
+import org.gavel.protocol.text.Currencies;
+
+/** Finds the one currency that the headers and the cells of a list's amounts name. */
+final class ListCurrency {
+    /** Matches a symbol with any country before it, or a word, which may be a part of one such as 'PriceUSD'. */
+    private static final Pattern HEADER_WORD =
+            Pattern.compile("(?<!\\p{L})\\p{Lu}{1,3}\\p{Sc}|\\p{Sc}|\\p{Lu}+(?!\\p{Ll})|\\p{Lu}?[\\p{L}&&\\P{Lu}]+");
+
+    private final Columns columns;
+    private final Findings findings;
+    private String currency = "";
+
+    ListCurrency(Columns columns, Findings findings) {
+        this.columns = columns;
+        this.findings = findings;
+        Row header = new Row(columns.header().lastRow(), List.of());
+        for (Meaning meaning : Meaning.OF_LOTS) {
+            if (columns.has(meaning) && (meaning.isAmount() || meaning == Meaning.VALUE)) {
+                String name = columns.name(meaning);
+                namedInHeader(name).forEach(named -> add(header, meaning, name, named));
+            }
+        }
+    }
+
+    /** Outside brackets, a word counts only if it can mean nothing but a currency. */
+    private static List<String> namedInHeader(String header) {
+        List<String> named = new ArrayList<>();
+        for (String word : HEADER_WORD.matcher(header).results().map(MatchResult::group).toList()) {
+            boolean bracketed = header.contains("(" + word + ")") || header.contains("[" + word + "]");
+            if (bracketed && Currencies.isRecognised(word)
+                    || Currencies.isUnmistakable(word)
+                    || Currencies.isUnmistakable(word.toLowerCase(Locale.ROOT))
+                    || word.matches(".+\\p{Sc}")) {
+                named.add(word);
+            }
+        }
+        return named;
+    }
+
+    /** Takes note of a cell that was read as an amount, and reports it if it is in a second currency. */
+    void add(Row row, Meaning meaning) {
+        String text = columns.in(row, meaning).text();
+        add(row, meaning, text, namedIn(text));
+    }
+
+    private void add(Row row, Meaning meaning, String text, String named) {
+        if (currency.isEmpty() || named.isEmpty() || Currencies.isSpelling(named, currency)) {
+            currency = Currencies.common(List.of(currency, named));
+        } else {
+            findings.mistake(
+                    row,
+                    meaning,
+                    "'" + text + "' is not in " + currency + " like the amounts before it; a sale has one currency");
+        }
+    }
+
+    /** Returns whether the headers or these amounts name a currency in which 12,500 may be twelve and a half. */
+    boolean mayHaveThousandths(List<String> amounts) {
+        return Currencies.mayHaveThousandths(currency)
+                || amounts.stream().map(ListCurrency::namedIn).anyMatch(Currencies::mayHaveThousandths);
+    }
+
+    private static String namedIn(String amount) {
+        try {
+            return TypedCells.currency(amount);
+        } catch (IllegalArgumentException e) {
+            return ""; // The two currencies of this amount are reported when its cell is read.
+        }
+    }
+
+    /** Returns the most exact name of the currency, or an empty string if the list names none. */
+    String name() {
+        return currency;
+    }
+}
