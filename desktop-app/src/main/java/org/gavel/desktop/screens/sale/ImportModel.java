@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.sale;
 
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,6 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.node.catalogue.lots.Advice;
+import org.gavel.node.catalogue.lots.Decoding;
+import org.gavel.node.catalogue.lots.ListQuestion;
+import org.gavel.node.catalogue.lots.LoneTitles;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.lots.LotsFile;
 import org.gavel.node.catalogue.lots.LotsFile.Hints;
@@ -20,7 +24,7 @@ import org.gavel.node.catalogue.lots.SaleCheck;
 import org.gavel.node.text.SystemText;
 
 /**
- * A lot list under review: its file, the user's choices of sheet, columns and number format, and what the reader made
+ * A lot list under review: its file, the user's choices of sheet, encoding, columns and number format, and what the reader made
  * of them. Every choice reads the file again in the background. The model uses no controls.
  */
 final class ImportModel {
@@ -65,7 +69,8 @@ final class ImportModel {
         changed.run();
     }
 
-    /** Reads the file again after the user has corrected it. The sheet and the number format are kept. */
+    /** Reads the file again after the user has corrected it. The sheet and the number format are kept, but the
+     * encoding is detected again, because saving may have changed it. */
     void readAgain() {
         chooseSheet(hints.sheet());
     }
@@ -74,28 +79,50 @@ final class ImportModel {
         read(new Hints(sheet, null, hints.decimalMark()));
     }
 
-    /** @param mark the decimal separator, or 0 to detect it */
-    void chooseDecimalMark(char mark) {
-        read(new Hints(hints.sheet(), null, mark, hints.columns()));
+    /** Reads a text in another encoding. The columns are found again, because their headers may have been garbled. */
+    void chooseEncoding(Charset encoding) {
+        read(new Hints(null, encoding, hints.decimalMark()));
     }
 
-    /** Gives a column a meaning, which any other column loses. The remaining columns stay as they are shown. */
+    /** Returns the encoding that the user chose or should check, which is none for Unicode and for a workbook. */
+    Optional<Charset> encoding() {
+        Decoding decoding = reading().decoding();
+        return Optional.ofNullable(hints.encoding()).or(() -> decoding.note().map(shown -> decoding.encoding()));
+    }
+
+    /** @param mark the decimal separator, or 0 to detect it */
+    void chooseDecimalMark(char mark) {
+        read(new Hints(hints.sheet(), hints.encoding(), mark, hints.columns()).with(hints.loneTitles()));
+    }
+
+    /** Gives a column a meaning, which any other column loses. The remaining columns stay as they are shown, except
+     * that the reader still asks about unknown amounts. */
     void assign(Reading.Column column, Meaning meaning) {
-        Map<String, Meaning> columns = shownColumns();
+        Map<String, Meaning> columns = shownColumns(List.of());
         columns.replaceAll((key, former) -> former == meaning ? Meaning.IGNORE : former);
         columns.put(column.key(), meaning);
-        read(new Hints(reading().sheet(), null, hints.decimalMark(), columns));
+        read(new Hints(reading().sheet(), hints.encoding(), hints.decimalMark(), columns).with(hints.loneTitles()));
     }
 
     /** Answers the reader's question by confirming the sheet, and the columns if the question is about them. */
     void confirm() {
         boolean aboutColumns = !askedLetters().isEmpty();
-        read(new Hints(reading().sheet(), null, hints.decimalMark(), aboutColumns ? shownColumns() : Map.of()));
+        read(new Hints(reading().sheet(), hints.encoding(), hints.decimalMark(), aboutColumns ? shownColumns(askedLetters()) : Map.of()).with(hints.loneTitles()));
     }
 
-    private Map<String, Meaning> shownColumns() {
+    /** Answers the reader's question about the rows that have nothing but a title. */
+    void choose(LoneTitles kind) {
+        read(hints.with(kind));
+    }
+
+    /** @param confirmed the letters of the columns that are left out even if they hold unknown amounts */
+    private Map<String, Meaning> shownColumns(List<String> confirmed) {
         Map<String, Meaning> columns = new LinkedHashMap<>();
-        reading().columns().forEach(column -> columns.put(column.key(), meaning(column)));
+        reading().columns().stream()
+                .filter(column -> !column.undecided()
+                        || confirmed.contains(column.letter())
+                        || hints.columns().containsKey(column.key()))
+                .forEach(column -> columns.put(column.key(), meaning(column)));
         return columns;
     }
 
@@ -163,6 +190,11 @@ final class ImportModel {
                 .map(failure -> withShortName(failure.question()) + ".");
     }
 
+    /** Returns whether the reader has a question on this topic. */
+    boolean asksAbout(ListQuestion.Topic topic) {
+        return !isReading() && result.failure() != null && result.failure().topic() == topic;
+    }
+
     /** Returns the letters of the columns that the question is about. */
     List<String> askedLetters() {
         return question().isPresent() ? result.failure().askedLetters() : List.of();
@@ -223,6 +255,8 @@ final class ImportModel {
             notes.add("Columns left out: " + String.join(", ", columns));
         }
         notes.addAll(result.list().notes());
+        // The words that may be garbled come first, because further notes have to be scrolled into view.
+        reading().decoding().note().filter(notes::remove).ifPresent(note -> notes.add(0, note));
         return notes;
     }
 }

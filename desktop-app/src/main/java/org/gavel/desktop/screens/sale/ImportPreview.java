@@ -17,6 +17,8 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.catalogue.lots.ListQuestion;
+import org.gavel.node.catalogue.lots.LoneTitles;
 import org.gavel.node.catalogue.lots.Reading;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -59,6 +61,9 @@ final class ImportPreview extends VBox {
     private ChoiceBox<String> decimals;
 
     @FXML
+    private EncodingChoice encodings;
+
+    @FXML
     private Node callout;
 
     @FXML
@@ -75,6 +80,12 @@ final class ImportPreview extends VBox {
 
     @FXML
     private Button confirm;
+
+    @FXML
+    private Button asLots;
+
+    @FXML
+    private Button asHeadings;
 
     @FXML
     private Button again;
@@ -101,11 +112,18 @@ final class ImportPreview extends VBox {
         showFile.setOnAction(event -> preferResult(false));
         showResult.setOnAction(event -> preferResult(true));
         confirm.setOnAction(event -> model.confirm());
+        asLots.setOnAction(event -> model.choose(LoneTitles.LOTS));
+        asHeadings.setOnAction(event -> model.choose(LoneTitles.HEADINGS));
         again.setOnAction(event -> model.readAgain());
         decimals.getItems().setAll(NUMBER_FORMATS);
         decimals.valueProperty().addListener((property, was, now) -> {
             if (!filling) {
                 model.chooseDecimalMark(DECIMAL_MARKS.charAt(NUMBER_FORMATS.indexOf(now)));
+            }
+        });
+        encodings.valueProperty().addListener((property, was, now) -> {
+            if (!filling) {
+                model.chooseEncoding(now);
             }
         });
         sheets.valueProperty().addListener((property, was, now) -> {
@@ -151,6 +169,12 @@ final class ImportPreview extends VBox {
         showStatus(summary, notes);
     }
 
+    /** Replaces the summary by the reason why the owner cannot use the list. */
+    void showRefusal(String reason) {
+        Visibility.show(true, again);
+        status("bad", Feather.ALERT_CIRCLE, reason, List.of());
+    }
+
     private void fillChoices(Reading reading) {
         filling = true;
         if (!sheets.getItems().equals(reading.sheets())) {
@@ -158,6 +182,8 @@ final class ImportPreview extends VBox {
         }
         sheets.setValue(reading.sheet());
         Visibility.show(reading.sheets().size() > 1, sheetLabel, sheets);
+        model.encoding().ifPresent(encodings::select);
+        Visibility.show(model.encoding().isPresent(), encodings);
         decimals.setValue(NUMBER_FORMATS.get(DECIMAL_MARKS.indexOf(model.decimalMark())));
         filling = false;
     }
@@ -175,13 +201,18 @@ final class ImportPreview extends VBox {
     private void showStatus(String summary, List<String> notes) {
         List<String> errors = model.errors();
         boolean asking = !model.isReading() && model.question().isPresent();
-        Visibility.show(asking, confirm);
-        Visibility.show(!model.isReading() && !errors.isEmpty() && model.file() != null, again);
+        boolean aboutRows = model.asksAbout(ListQuestion.Topic.LONE_TITLES);
+        Visibility.show(asking && !aboutRows, confirm);
+        Visibility.show(aboutRows, asLots, asHeadings);
+        Visibility.show(aboutRows || !model.isReading() && !errors.isEmpty() && model.file() != null, again);
         Visibility.show(model.file() != null || model.list().isPresent() || !errors.isEmpty(), callout);
         if (model.isReading()) {
             status("plain", Feather.LOADER, "Reading the list…", List.of());
+        } else if (aboutRows) {
+            String how = "If some are lots and some are headings, give the lots start prices in the file.";
+            status("warning", Feather.HELP_CIRCLE, model.question().orElseThrow(), List.of(how));
         } else if (asking) {
-            boolean aboutSheet = model.askedLetters().isEmpty();
+            boolean aboutSheet = model.asksAbout(ListQuestion.Topic.SHEET);
             confirm.setText(aboutSheet ? "Use this sheet" : "Use the columns as shown");
             String how = aboutSheet ? "Choose the sheet above" : "Change a marked drop-down";
             status("warning", Feather.HELP_CIRCLE, model.question().orElseThrow(), List.of(how + ", or confirm."));

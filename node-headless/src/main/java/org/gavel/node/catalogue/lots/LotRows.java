@@ -2,14 +2,14 @@ package org.gavel.node.catalogue.lots;
 
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.regex.Matcher;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.table.Row;
@@ -32,18 +32,18 @@ final class LotRows {
     private final Findings findings;
     private final Prices prices;
     private final Prices values;
+    private final ListCurrency currency;
+    private final LoneTitles loneTitles;
 
     private final List<Lot> lots = new ArrayList<>();
     private final List<String> quantities = new ArrayList<>();
     private final List<String> unreadValues = new ArrayList<>();
-    private final List<String> unreadCategoryRows = new ArrayList<>();
-    private final List<String> headingRows = new ArrayList<>();
+    private final Map<Meaning, Set<Integer>> unreadRows = new EnumMap<>(Meaning.class);
     private final Map<String, Integer> rowOfLot = new LinkedHashMap<>();
-    private final Set<String> namedCurrencies = new LinkedHashSet<>();
-    /** The first currency symbol in the amounts, or null. */
-    private String currency;
 
-    LotRows(Columns columns, char decimalMark) {
+    /** @param loneTitles what the rows are that may be lots or headings, or null to ask */
+    LotRows(Columns columns, char decimalMark, LoneTitles loneTitles) {
+        this.loneTitles = loneTitles;
         this.columns = columns;
         findings = new Findings(columns);
         List<String> amounts = findings.rows().stream()
@@ -55,15 +55,17 @@ final class LotRows {
                 .filter(cell -> cell.number() == null)
                 .map(Row.Cell::text)
                 .toList();
-        prices = new Prices(amounts, decimalMark, columns.table().separator());
+        currency = new ListCurrency(columns, findings);
+        // Commas between the cells suggest that those in amounts mark thousands, unless three decimals are usual.
+        char separator = currency.mayHaveThousandths(amounts) ? 0 : columns.table().separator();
+        prices = new Prices(amounts, decimalMark, separator);
         Stream<String> valueTexts = findings.rows().stream()
                 .map(row -> columns.in(row, Meaning.VALUE))
                 .filter(cell -> cell.number() == null)
                 .map(Row.Cell::text);
         values = new Prices(
                 Stream.concat(amounts.stream(), valueTexts).toList(),
-                decimalMark,
-                columns.table().separator());
+                decimalMark, separator);
     }
 
     /**
@@ -74,12 +76,13 @@ final class LotRows {
     LotList list(String name, Reading reading) throws LotsFileException {
         List<Row> rows = findings.rows();
         Layout layout = new Layout(columns, rows, prices);
+        List<Row> doubtful = new ArrayList<>();
         for (int index = 0; index < rows.size(); index++) {
-            if (!layout.isLot(index, lots)) {
+            boolean inDoubt = layout.mayBeLotOrHeading(index, lots);
+            if (inDoubt && loneTitles == null) {
+                doubtful.add(rows.get(index));
+            } else if (inDoubt ? loneTitles == LoneTitles.HEADINGS : !layout.isLot(index, lots)) {
                 findings.skip(rows.get(index));
-                if (layout.isTakenForHeading(index, lots)) {
-                    headingRows.add(String.valueOf(rows.get(index).number()));
-                }
             } else if (lots.size() == LotList.LOTS_MAX) {
                 throw new LotsFileException(
                         name + " has more than " + LotList.LOTS_MAX
@@ -91,10 +94,25 @@ final class LotRows {
         }
         SplitAmounts.report(columns, findings);
         findings.requireNoMistakes(name, reading);
+        if (!doubtful.isEmpty()) {
+            throw new LotsFileException(name, List.of(questionOn(doubtful)), reading);
+        }
         if (lots.isEmpty()) {
             throw new LotsFileException(name + " has no lots below its header row", reading);
         }
-        return new LotList(lots, notes(), reading, currency, List.copyOf(namedCurrencies));
+        return new LotList(lots, notes(), reading, currency.name(), unreadRows);
+    }
+
+    private ListQuestion questionOn(List<Row> doubtful) {
+        List<String> each = doubtful.stream()
+                .map(row -> row.number() + " (" + findings.line(row, Meaning.TITLE) + ")")
+                .toList();
+        return new ListQuestion(
+                ListQuestion.Topic.LONE_TITLES,
+                "has nothing but a title in " + (each.size() == 1 ? "row " : "rows ") + Findings.listed(each, ", ")
+                        + ", which may be " + (each.size() == 1 ? "a lot or a heading" : "lots or headings"),
+                columns.advice().settleLoneTitles(columns.has(Meaning.LOT)),
+                List.of());
     }
 
     private Lot lot(Row row) {
@@ -157,9 +175,14 @@ final class LotRows {
         Row.Cell cell = columns.in(row, Meaning.VALUE);
         try {
             Long cents = values.cents(cell);
-            return cents == null || cents == 0 ? null : cents;
+            if (cents == null || cents == 0) {
+                return null;
+            }
+            currency.add(row, Meaning.VALUE);
+            return cents;
         } catch (IllegalArgumentException e) {
             unreadValues.add(number + " (" + TableHeader.oneLine(cell.text()) + ")");
+            leaveOut(row, Meaning.VALUE);
             return null;
         }
     }
@@ -171,7 +194,7 @@ final class LotRows {
                 limited(row, Meaning.DESCRIPTION, field, PlainText.prose(findings.text(row, Meaning.DESCRIPTION)));
             case SELLER -> findings.line(row, Meaning.SELLER);
             case CATEGORY -> category(row);
-            case PHOTO -> hasPictureInCell(row) ? "" : findings.line(row, Meaning.PHOTO);
+            case PHOTO -> photo(row);
         };
     }
 
@@ -183,8 +206,20 @@ final class LotRows {
                 return Categories.orEmpty(category);
             }
         }
-        unreadCategoryRows.add(String.valueOf(row.number()));
+        leaveOut(row, Meaning.CATEGORY);
         return "";
+    }
+
+    private String photo(Row row) {
+        if (hasPictureInCell(row)) {
+            leaveOut(row, Meaning.PHOTO);
+            return "";
+        }
+        return findings.line(row, Meaning.PHOTO);
+    }
+
+    private void leaveOut(Row row, Meaning meaning) {
+        unreadRows.computeIfAbsent(meaning, any -> new TreeSet<>()).add(row.number());
     }
 
     private String title(Row row) {
@@ -254,21 +289,8 @@ final class LotRows {
             Long cents = findings.isUsable(row, meaning)
                     ? prices.cents(meaning == Meaning.STEP ? withoutPlus(cell) : cell)
                     : null;
-            String named = cents == null ? "" : Money.currencyIn(List.of(cell.text()));
-            if (!named.isEmpty()) {
-                namedCurrencies.add(named);
-            }
-            Matcher symbol = CURRENCY.matcher(cell.text());
-            if (cents != null && symbol.find()) {
-                String found = Normalizer.normalize(symbol.group(), Normalizer.Form.NFKC);
-                currency = currency == null ? found : currency;
-                if (!found.equals(currency)) {
-                    findings.mistake(
-                            row,
-                            meaning,
-                            "'" + cell.text() + "' is not in " + currency
-                                    + " like the amounts before it; a sale has one currency");
-                }
+            if (cents != null) {
+                currency.add(row, meaning);
             }
             return cents;
         } catch (IllegalArgumentException e) {
@@ -286,11 +308,6 @@ final class LotRows {
 
     private List<String> notes() {
         List<String> notes = new ArrayList<>(findings.notes("lot"));
-        if (!headingRows.isEmpty()) {
-            notes.add("a title alone in its row was taken for a heading ("
-                    + (headingRows.size() == 1 ? "row " : "rows ") + Findings.listed(headingRows, ", ")
-                    + "); if it is a lot, give it a start price or a lot number");
-        }
         if (findings.rows().stream().anyMatch(this::hasPictureInCell)) {
             notes.add(
                     "pictures inside the workbook were left out; save them in a folder, named after their lots, such as 12.jpg");
@@ -318,6 +335,9 @@ final class LotRows {
             notes.add("bills will show no value, because it is not an amount: lot "
                     + Findings.listed(unreadValues, ", "));
         }
+        List<String> unreadCategoryRows = unreadRows.getOrDefault(Meaning.CATEGORY, Set.of()).stream()
+                .map(String::valueOf)
+                .toList();
         if (!unreadCategoryRows.isEmpty()) {
             notes.add("the category was left out in " + (unreadCategoryRows.size() == 1 ? "row " : "rows ")
                     + Findings.listed(unreadCategoryRows, ", ") + "; type a plain text of up to "

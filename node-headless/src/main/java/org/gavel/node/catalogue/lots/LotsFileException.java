@@ -19,6 +19,7 @@ public final class LotsFileException extends Exception {
     private final transient List<Mistake> mistakes;
     private final transient List<String> askedLetters;
     private final String question;
+    private final ListQuestion.Topic topic;
 
     public LotsFileException(String message) {
         this(message, Reading.NONE, List.of());
@@ -34,17 +35,18 @@ public final class LotsFileException extends Exception {
     }
 
     LotsFileException(String message, Reading reading, List<Mistake> mistakes) {
-        super(message);
+        super(message + noteOnEncoding(reading));
         this.reading = reading;
         this.mistakes = List.copyOf(mistakes);
         askedLetters = List.of();
         question = "";
+        topic = null;
     }
 
     LotsFileException(String name, List<ListQuestion> questions, Reading reading) {
         super(questions.stream()
                 .map(each -> name + " " + each.doubt() + "; " + each.advice())
-                .collect(Collectors.joining("\n")));
+                .collect(Collectors.joining("\n")) + noteOnEncoding(reading));
         this.reading = reading;
         mistakes = List.of();
         askedLetters = questions.stream()
@@ -52,6 +54,12 @@ public final class LotsFileException extends Exception {
                 .distinct()
                 .toList();
         question = questions.stream().map(each -> name + " " + each.doubt()).collect(Collectors.joining(". "));
+        topic = questions.get(0).topic();
+    }
+
+    /** A wrong code page garbles headers and currency signs, so it may be the cause of any refusal. */
+    private static String noteOnEncoding(Reading reading) {
+        return reading.decoding().note().map(note -> "\n" + note).orElse("");
     }
 
     /** Returns the likeliest reading, which the user can correct, or {@link Reading#NONE} if the file has no table. */
@@ -64,9 +72,14 @@ public final class LotsFileException extends Exception {
         return mistakes;
     }
 
-    /** Returns whether the user must choose a sheet or the meaning of a column. */
+    /** Returns whether the user must settle something that the file leaves open. */
     public boolean isQuestion() {
         return !question.isEmpty();
+    }
+
+    /** Returns what the question is about, or null if this is not a question. */
+    public ListQuestion.Topic topic() {
+        return topic;
     }
 
     /** Returns the doubt without the advice about options, or an empty text if this is not a question. */
@@ -74,7 +87,7 @@ public final class LotsFileException extends Exception {
         return question;
     }
 
-    /** Returns the letters of the columns in doubt. There are none if the sheet is in doubt. */
+    /** Returns the letters of the columns in doubt. There are none if the question has another topic. */
     public List<String> askedLetters() {
         return askedLetters;
     }

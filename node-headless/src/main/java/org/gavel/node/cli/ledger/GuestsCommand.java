@@ -299,11 +299,17 @@ public final class GuestsCommand extends EntryCommand {
 
     private void importList(AuctionHouse house, GuestList listed) {
         listed.report().forEach(this::notice);
+        if (!yes) {
+            list.confirmEncoding(context, listed.reading());
+        }
         GuestList guests = withPaddles(house, listed);
         guests.unnumberedNote().ifPresent(note -> notice(note + "; --number-guests gives them paddles"));
         Ledger before = await(house.ledger());
+        List<GuestList.Guest> withContacts = guests.withContacts();
+        // Somebody who may not store contact details is refused here, before any guest has been named.
+        GuestContacts known = await(withContacts.isEmpty() ? house.visibleContacts() : house.contacts());
+        guests.requireRoomForContacts(known);
         List<Change> changes = guests.namings(before);
-        GuestContacts known = await(house.visibleContacts());
         List<String> inherited = guests.inheritedContacts(before, known);
         if (!inherited.isEmpty() && !yes) {
             Question.ask(context, PlainText.line(String.join("; ", inherited)) + ".", "Import the list?");
@@ -316,7 +322,6 @@ public final class GuestsCommand extends EntryCommand {
             after = recordAndShow(house, change);
         }
         guests.renames(before, known).forEach(this::notice);
-        List<GuestList.Guest> withContacts = guests.withContacts();
         if (!withContacts.isEmpty()) {
             await(house.setContacts(GuestList.contactChanges(withContacts, await(house.contacts()))));
             notice("kept the contact details of " + LedgerTables.count(withContacts.size(), "guest"));

@@ -10,11 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.gavel.node.catalogue.lots.GuestList;
+import org.gavel.node.catalogue.lots.LoneTitles;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.lots.LotsFile;
 import org.gavel.node.catalogue.lots.LotsFileException;
 import org.gavel.node.catalogue.lots.Meaning;
+import org.gavel.node.catalogue.lots.Reading;
 import org.gavel.node.catalogue.lots.SaleCheck;
+import org.gavel.node.cli.command.CommandContext;
+import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.text.SystemText;
@@ -60,6 +64,12 @@ public final class ListOptions {
                     "what a column holds, by its header or letter, such as \"Opening=start price\" or C=ignore; repeat it for each column")
     List<String> columns = List.of();
 
+    @Option(
+            names = "--lone-titles",
+            paramLabel = "KIND",
+            description = "what the rows with nothing but a title are, if that is unclear: lots or headings")
+    LoneTitles loneTitles;
+
     /** Reads a list of lots, and refuses it if a sale would. */
     public LotList read(Path file) {
         LotList list = readUnchecked(file);
@@ -84,6 +94,13 @@ public final class ListOptions {
             return LotsFile.readGuests(file, hints(Meaning.OF_GUESTS));
         } catch (LotsFileException e) {
             throw refusal(e);
+        }
+    }
+
+    /** Lets a person at a terminal stop the command if the words that the list's report has shown are garbled. */
+    public void confirmEncoding(CommandContext context, Reading reading) {
+        if (encoding == null && reading.decoding().note().isPresent() && Question.isWelcome(context)) {
+            Question.ask(context, "The list's encoding is a guess.", "Are the words above spelt correctly?");
         }
     }
 
@@ -112,7 +129,7 @@ public final class ListOptions {
                 throw CliException.usage("--column names '" + header + "' twice; give each column one meaning");
             }
         }
-        return new LotsFile.Hints(sheet, charset(), decimal == null ? 0 : decimal.mark, meanings);
+        return new LotsFile.Hints(sheet, charset(), decimal == null ? 0 : decimal.mark, meanings).with(loneTitles);
     }
 
     private Charset charset() {
