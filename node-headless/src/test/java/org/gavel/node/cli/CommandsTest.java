@@ -174,7 +174,7 @@ class CommandsTest {
     void shouldStartAnAuction() {
         assertThat(program.run("start", "lamp", "--duration", "2m", "--reserve", "80.50", "--as", "mika")).isZero();
         assertThat(program.house.asked).containsExactly(
-                "start StartRequest[itemId=lamp, durationMs=120000, sellerName=mika, startPriceCents=null, reserveCents=8050, houseSells=false]", "status");
+                "start StartRequest[itemId=lamp, durationMs=120000, sellerName=mika, startPriceCents=null, reserveCents=8050, houseSells=false, currency=null]", "status");
         assertThat(program.out).singleElement().asString().contains("lamp-3").contains("2:00").contains("127.0.0.1:4711");
     }
 
@@ -311,7 +311,7 @@ class CommandsTest {
         assertThat(program.run(line.split(" +"))).as("%s", program.err).isZero();
         String[] parts = request.split(" ");
         assertThat(program.house.asked).containsExactly("start StartRequest[itemId=" + parts[0] + ", durationMs=" + parts[1] + ", sellerName=" + IdentityFile.defaultName()
-                + ", startPriceCents=" + parts[2] + ", reserveCents=" + parts[3] + ", houseSells=" + line.contains("--house") + "]", "status");
+                + ", startPriceCents=" + parts[2] + ", reserveCents=" + parts[3] + ", houseSells=" + line.contains("--house") + ", currency=null]", "status");
     }
 
     @Test

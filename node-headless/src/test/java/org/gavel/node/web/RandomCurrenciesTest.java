@@ -51,7 +51,7 @@ class RandomCurrenciesTest {
             "clerk fair-1 correct 3 price ?",
             "edit fair-1/2 --start-price ? --yes",
             "item add Mug --start-price ?",
-            "item edit vase --start-price ? --reserve ?",
+            "item edit globe --start-price ? --reserve ?",
             "item import LIST",
             "sell --into fair-1 --yes LIST",
             "event set --goal ?",
@@ -149,7 +149,7 @@ class RandomCurrenciesTest {
 
     private int run(String command) {
         program.err.clear();
-        if (command.startsWith("event") || random.nextBoolean()) {
+        if (command.matches("(event|edit) .*") || random.nextBoolean()) {
             return program.run((command + " --as clara").split(" "));
         }
         program.input = command.replace("#", "'#").replaceAll("'#\\d", "$0'");

@@ -12,6 +12,10 @@ package org.gavel.protocol.client;
  * @param currency        the currency that stood beside these prices, or null; the manager refuses one that is not the auction's
  */
 public record StartRequest(String itemId, long durationMs, String sellerName, Long startPriceCents, Long reserveCents, boolean houseSells, String currency) {
+    public StartRequest {
+        currency = currency == null || currency.isEmpty() ? null : currency;
+    }
+
     /** Creates a request whose prices name no currency. */
     public StartRequest(String itemId, long durationMs, String sellerName, Long startPriceCents, Long reserveCents, boolean houseSells) {
         this(itemId, durationMs, sellerName, startPriceCents, reserveCents, houseSells, null);

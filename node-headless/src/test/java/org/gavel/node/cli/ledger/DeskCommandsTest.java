@@ -127,9 +127,9 @@ class DeskCommandsTest {
                         "70.00 EUR by paddle 6 wins instead of paddle 4",
                         "70.00 EUR by paddle 7 does not beat line 2",
                         "is below the start price of 5.00 EUR",
-                        "120.50 EUR by paddle 5 wins");
+                        "120.50 EUR by paddle 5 is below the reserve");
         assertThat(desk.run("correct fair-1 --paper @paper.csv")).doesNotContain("entry", "wins");
-        assertThat(desk.run("results --totals")).startsWith("Raised 190.50 EUR");
+        assertThat(desk.run("results --totals")).startsWith("Raised 70.00 EUR");
 
         desk.run("correct fair-1/1 --void");
         assertThat(desk.run("correct fair-1 --paper @paper.csv")).doesNotContain("entry", "wins");

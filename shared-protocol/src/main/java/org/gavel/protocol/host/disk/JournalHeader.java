@@ -48,8 +48,8 @@ record JournalHeader(int format, long store, int checksum) {
      *   <li>Whether a correction is a second chance, lots with an incomplete count of bids, and the refusal code
      *       {@code limit_reached}
      *   <li>Revoked tokens of phones, the break of a single auction, sales that last for years, the seller of an item,
-     *       the nodes that have left with the ring's data, revisions of a database's results, and the fact
-     *       {@code items}
+     *       the nodes that have left with the ring's data, revisions of a database's results, the fact {@code items},
+     *       the currency beside an amount, and the claims of a sale's winners
      * </ol>
      */
     static final int FORMAT = 21;
