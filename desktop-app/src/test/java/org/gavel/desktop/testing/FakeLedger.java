@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.EntryRules;
@@ -18,6 +19,7 @@ import org.gavel.protocol.ledger.Gap;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.text.TypedAmount;
 
 /** A ledger in memory that applies the ring's rules, and answers requests only when a test tells it to. */
 public final class FakeLedger {
@@ -47,7 +49,8 @@ public final class FakeLedger {
     }
 
     /** Appends an entry at once, as another desk would. */
-    public Ledger append(Change change, String reason) {
+    public Ledger append(Change sent, String reason) {
+        Change change = sent instanceof Change.Charge charge && !charge.isAsked() ? withCurrency(charge) : sent;
         Optional<String> complaint = EntryRules.complaint(entries, change, reason);
         if (complaint.isPresent()) {
             throw new RefusedException(complaint.get());
@@ -93,5 +96,11 @@ public final class FakeLedger {
                     return work.get();
                 },
                 requests::add);
+    }
+
+    private Change withCurrency(Change.Charge charge) {
+        TypedAmount typed = new TypedAmount(charge.amount().cents(), charge.amount().currency());
+        String currency = ledger().changes().currencyOf(charge.guest(), typed);
+        return new Change.Charge(charge.guest(), charge.title(), new Amount(typed.cents(), currency));
     }
 }

@@ -76,7 +76,7 @@ class SecretMaximumTest {
             shown.add(SecretAmounts.inSnapshot(Outcome.of(state.snapshot().toJson()), CLERK)
                     .json());
         }
-        shown.add(state.resultJson());
+        shown.add(SecretAmounts.inResult(Outcome.of(state.resultJson()), CLERK).json());
         return shown;
     }
 

@@ -13,8 +13,8 @@ class GrandTotalTest {
         evening.lot(
                 "live",
                 SaleResult.Lot.sold("2", "Appeal", "Bakery", ticket, null, 1).withDetails(0, true));
-        evening.record(evening.changes().charge(evening.guest("4"), "Donation", 7_00, null));
-        evening.record(evening.changes().pay(evening.guest("4"), PaymentMethod.CASH, 17_00, null));
+        evening.record(evening.changes().charge(evening.guest("4"), "Donation", 7_00, "€"));
+        evening.record(evening.changes().pay(evening.guest("4"), PaymentMethod.CASH, 17_00, "€"));
         evening.record(evening.changes().pay(evening.guest("5"), PaymentMethod.CARD, 60_00, null));
 
         assertThat(evening.ledger().grandTotals()).singleElement().satisfies(total -> {

@@ -77,14 +77,14 @@ class UpdatedLedgerTest {
         Ledger ledger = evening.ledger();
         for (Guest guest : ledger.guests()) {
             List<Function<Ledger, Change>> steps = List.of(
-                    now -> now.changes().charge(guest, "Tea", 2_00, null),
+                    now -> now.changes().charge(guest, "Tea", 2_00, "€"),
                     now -> now.changes().correct("live", "" + guest.paddle(), guest, 12_00L),
                     now -> now.changes().pay(guest, PaymentMethod.CASH),
                     now -> now.changes().reverse(now.entries().size()),
                     now -> now.changes().collect(guest),
                     now -> now.changes().voidSale("live", "" + guest.paddle()),
                     now -> now.changes().rename(guest, "Another name"),
-                    now -> now.changes().charge(now.guest("" + guest.paddle()), "Tea", 2_00, null));
+                    now -> now.changes().charge(now.guest("" + guest.paddle()), "Tea", 2_00, "€"));
             for (Function<Ledger, Change> step : steps) {
                 Ledger before = ledger;
                 ledger = before.updated(
@@ -102,7 +102,7 @@ class UpdatedLedgerTest {
         Ledger unpaid = evening.ledger();
         Ledger paid = evening.record(evening.changes().pay(evening.guest("1"), PaymentMethod.CASH))
                 .ledger();
-        Change charge = unpaid.changes().charge(unpaid.guest("1"), "Tea", 2_00, null);
+        Change charge = unpaid.changes().charge(unpaid.guest("1"), "Tea", 2_00, "€");
         List<LedgerEntry> other = List.of(
                 new LedgerEntry(1, new Uid(7), "", 0, "", charge), new LedgerEntry(2, new Uid(7), "", 0, "", charge));
 

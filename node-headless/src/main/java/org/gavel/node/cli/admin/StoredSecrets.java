@@ -2,6 +2,7 @@ package org.gavel.node.cli.admin;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import java.util.List;
 import org.gavel.protocol.auction.AuctionSnapshot;
@@ -17,6 +18,9 @@ final class StoredSecrets {
     /** An auction's memory of relayed bids holds hashes of requests, from which a maximum could be guessed. */
     private static final List<String> FIELDS =
             List.of(HighBid.MAXIMUM_FIELD, AuctionSnapshot.GUESTS_FIELD, "tokenHash", "contact", "shortCode");
+
+    /** The ring stores a sale's result and record as strings of JSON, and they have its winners' maxima. */
+    private static final List<String> ENCODED = List.of("result", "record");
 
     private static final JsonPrimitive MAXIMUM = new JsonPrimitive(BidKind.MAXIMUM.type());
     private static final JsonPrimitive RELAY = new JsonPrimitive(RelayedBid.TYPE);
@@ -36,6 +40,11 @@ final class StoredSecrets {
 
     private static void removeOwn(JsonObject json) {
         FIELDS.forEach(json::remove);
+        for (String field : ENCODED) {
+            if (json.get(field) instanceof JsonPrimitive text && text.getAsString().startsWith("{")) {
+                json.addProperty(field, removeFrom(JsonParser.parseString(text.getAsString())).toString());
+            }
+        }
         if (MAXIMUM.equals(json.get("type"))) {
             json.remove("amountCents");
         }

@@ -26,6 +26,8 @@ import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.Tokens;
 import org.gavel.protocol.web.WebAddress;
 import org.gavel.protocol.web.WebGuest;
+import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.LogEntry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +70,15 @@ class LogSecretsTest {
                         "maximum (secret) on lot 12 by Zoë (501), from a phone",
                         "refusal of a bid by Zoë, from a phone: guest-blocked");
         assertThat(json()).contains("\"cents\":5000", "\"amountCents\":9000").doesNotContain("73519");
+    }
+
+    @Test
+    void shouldPrintTheResultOfASaleWithoutItsWinnersMaxima() throws IOException {
+        String result = "{\"record\":{\"sale\":{\"claims\":[{\"lot\":\"12\",\"maximumCents\":" + MAXIMUM_CENTS + "}]}}}";
+        store(Uid.NOBODY, JsonFields.bytes(Json.object("type", "settle", "auctionId", "fair-1", "result", result)));
+
+        assertThat(json()).contains("claims").doesNotContain("73519");
+        assertThat(entries()).singleElement().asString().doesNotContain("73519");
     }
 
     @Test

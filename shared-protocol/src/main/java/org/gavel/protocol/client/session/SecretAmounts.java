@@ -48,7 +48,7 @@ public final class SecretAmounts {
     }
 
     /** Returns the stored result as this reader may see it. */
-    static Outcome inResult(Outcome result, Uid reader) {
+    public static Outcome inResult(Outcome result, Uid reader) {
         String json = result.json();
         String record = SaleRecord.of(json);
         return record.isEmpty()
