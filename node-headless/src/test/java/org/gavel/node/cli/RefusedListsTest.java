@@ -23,6 +23,7 @@ class RefusedListsTest {
     @BeforeEach
     void startNodes() throws IOException {
         desk = new Terminal(6, folder);
+        desk.world.run(5_000);
     }
 
     @Test

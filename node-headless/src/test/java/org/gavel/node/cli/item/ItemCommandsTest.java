@@ -149,13 +149,12 @@ class ItemCommandsTest {
     }
 
     @Test
-    void shouldSayThatALoneTitleWasTakenForAHeading() throws IOException {
+    void shouldAskWhetherALoneTitleIsAnItem() throws IOException {
         Files.writeString(
                 folder.resolve("a.csv"),
                 "Title,Description,Start price,Reserve\nRug,Red,5,\nHat,Old,6,\nMystery box,,,\n");
-        succeed("item import @a.csv");
-        assertThat(program.err)
-                .anyMatch(line -> line.contains("heading (row 4); if it is a lot, give it a start price"));
+        assertThat(fail(2, "item import @a.csv")).contains("row 4 (Mystery box)", "--lone-titles");
+        assertThat(String.join("\n", succeed("item import @a.csv --lone-titles lots"))).contains("added 3 items");
     }
 
     @Test

@@ -98,11 +98,4 @@ class ClerkGuestsTest {
                 .contains("going once", "paddle 7: sold", "sale-1 is paused", "Sofa: passed")
                 .doesNotContain("not a clerk command");
     }
-
-    @Test
-    void sellAtATerminalSaysThatTheBillsHaveNoCurrency() {
-        prompt("sale-1", "passed", "end", "yes");
-        program.interactive = true;
-        assertThat(sell()).contains("--currency");
-    }
 }

@@ -116,12 +116,15 @@ class SaleCommandsTest {
             sale sale-1: 3 lots, live; 'clerk sale-1' lets you run it
             ! READING
             $ sell FILE --way live --as clara
+            ! READING
             ! this sale already exists and is complete (sale-1); a second one needs another name
             [4]
             $ sell FILE --way live --as dora
+            ! READING
             ! a sale 'sale' already exists (sale-1); give this one another name, or wait until it ends
             [4]
             $ sell FILE --way live --name lamp --as clara
+            ! READING
             ! an item 'lamp' already exists; give the sale another name
             [4]
             $ sell FILE --into lamp-1
@@ -232,6 +235,7 @@ class SaleCommandsTest {
             sale hall-1: 3 lots, live; 'clerk hall-1' lets you run it
             ! READING
             $ sell FILE --way live --name lobby --as clara
+            ! READING
             ! an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 0 are free; if nodes are still starting, try again in a moment; otherwise start more nodes, or wait until an auction is over
             [4]
             $ clerk hall-1 end --as clara

@@ -110,7 +110,7 @@ class SellIntoTest {
                 .isEqualTo(ExitCode.REFUSED);
 
         program.opener = cluster;
-        assertThat(program.err).containsExactly("the list has no lots");
+        assertThat(program.err).hasSize(2).endsWith("the list has no lots");
         assertThat(sell("title,start price\nCake,5\n", "--way", "live", "--name", "second"))
                 .as("%s", program.err)
                 .isZero();
