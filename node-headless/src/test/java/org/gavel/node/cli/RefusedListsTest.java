@@ -30,10 +30,12 @@ class RefusedListsTest {
     void shouldSendNothingUntilAColumnOfAmountsIsNamed() throws IOException {
         Files.writeString(folder.resolve("lots.csv"), "title,start price,Reserv\nZither,50,500\n");
 
-        assertThat(desk.run(ExitCode.USAGE, "sell @lots.csv --way live --name fair")).contains("Reserv=reserve");
+        assertThat(desk.run(ExitCode.USAGE, "sell @lots.csv --way live --name fair"))
+                .contains("Reserv=reserve");
         assertThat(desk.run(ExitCode.USAGE, "item import @lots.csv")).contains("Reserv=reserve");
 
-        assertThat(desk.run("sell @lots.csv --way live --name fair --column Reserv=reserve")).contains("sale fair-1");
+        assertThat(desk.run("sell @lots.csv --way live --name fair --column Reserv=reserve"))
+                .contains("sale fair-1");
         assertThat(desk.run("item import @lots.csv --column Reserv=ignore")).contains("added 1 item");
     }
 

@@ -154,7 +154,8 @@ class ItemCommandsTest {
                 folder.resolve("a.csv"),
                 "Title,Description,Start price,Reserve\nRug,Red,5,\nHat,Old,6,\nMystery box,,,\n");
         assertThat(fail(2, "item import @a.csv")).contains("row 4 (Mystery box)", "--lone-titles");
-        assertThat(String.join("\n", succeed("item import @a.csv --lone-titles lots"))).contains("added 3 items");
+        assertThat(String.join("\n", succeed("item import @a.csv --lone-titles lots")))
+                .contains("added 3 items");
     }
 
     @Test
