@@ -23,16 +23,19 @@ class RefusedListsTest {
     @BeforeEach
     void startNodes() throws IOException {
         desk = new Terminal(6, folder);
+        desk.world.run(5_000);
     }
 
     @Test
     void shouldSendNothingUntilAColumnOfAmountsIsNamed() throws IOException {
         Files.writeString(folder.resolve("lots.csv"), "title,start price,Reserv\nZither,50,500\n");
 
-        assertThat(desk.run(ExitCode.USAGE, "sell @lots.csv --way live --name fair")).contains("Reserv=reserve");
+        assertThat(desk.run(ExitCode.USAGE, "sell @lots.csv --way live --name fair"))
+                .contains("Reserv=reserve");
         assertThat(desk.run(ExitCode.USAGE, "item import @lots.csv")).contains("Reserv=reserve");
 
-        assertThat(desk.run("sell @lots.csv --way live --name fair --column Reserv=reserve")).contains("sale fair-1");
+        assertThat(desk.run("sell @lots.csv --way live --name fair --column Reserv=reserve"))
+                .contains("sale fair-1");
         assertThat(desk.run("item import @lots.csv --column Reserv=ignore")).contains("added 1 item");
     }
 
