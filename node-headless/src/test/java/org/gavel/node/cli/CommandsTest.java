@@ -325,7 +325,7 @@ class CommandsTest {
     void shouldReadAnAmountThatTheShellTookApart() {
         assertThat(program.run("bid", "lamp-3", "1", "250,50", "\u20ac", "--note", "2 of 3")).as("%s", program.err).isZero();
         assertThat(program.run("bid", "lamp-3", "CHF", "1'250.-")).as("%s", program.err).isZero();
-        assertThat(program.house.asked).containsExactly("list", "bid lamp-3 125050 2 of 3", "list", "bid lamp-3 125000 null");
+        assertThat(program.house.asked).containsExactly("bid lamp-3 125050 2 of 3 in \u20ac", "bid lamp-3 125000 null in CHF");
         assertThat(program.run("bid", "lamp-3", "125", "lamps")).isEqualTo(2);
         assertThat(program.run("bid", "lamp-3", "1.250")).isEqualTo(2);
         assertThat(program.err).satisfiesExactly(line -> assertThat(line).contains("'lamps' is an unexpected argument"), line -> assertThat(line).contains("type 1250 or 1.25"));

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
@@ -111,6 +112,13 @@ public final class FakeAuctionHouse implements AuctionHouse {
     public CompletableFuture<BidResult> bid(String auctionId, long amountCents, String note) {
         CompletableFuture<BidResult> answer = answer("bid " + auctionId + " " + amountCents + " " + note, new BidResult(7, Outcome.of(bidOutcome)));
         return lateAnswer == null ? answer : lateAnswer;
+    }
+
+    /** Takes a single item's bid that names its currency. */
+    @Override
+    public CompletableFuture<BidResult> say(String auctionId, SaleWord word) {
+        return word.namedCurrency().isEmpty() ? AuctionHouse.super.say(auctionId, word)
+            : bid(auctionId, word.amountCents(), (word.text().isEmpty() ? null : word.text()) + " in " + word.namedCurrency());
     }
 
     @Override

@@ -181,7 +181,7 @@ class SavedEventsTest {
                         "4711",
                         "127.0.0.2",
                         folder.passphraseFile().toString(),
-                        "£");
+                        null);
         assertThat(defaults.apply(new CheckoutCommand()).apply("--currency")).isNull();
     }
 

@@ -18,9 +18,12 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
+import org.gavel.protocol.client.session.SecretAmounts;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Money;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
@@ -166,7 +169,7 @@ class MaximumBidsInClusterTest {
             }
         }
         shown.add(ben.events);
-        shown.add(cluster.auction(auctionId).fullResult());
+        shown.add(SecretAmounts.inResult(Outcome.of(cluster.auction(auctionId).fullResult()), Uid.NOBODY).json());
 
         assertThat(shown.toString())
                 .contains("snapshot", "closed", "bid of 9.00 accepted")

@@ -20,6 +20,12 @@ public record WinnersClaim(long maximumCents, boolean isBoughtAtOnce) {
 
     static final String FIELD = "claims";
 
+    /** Leaves out the maximum, because a program may log a sale. */
+    @Override
+    public String toString() {
+        return isBoughtAtOnce ? "bought at once" : "won by bidding";
+    }
+
     /** Writes the claims in the order of their lots' keys, so that all replicas write the same bytes. */
     static JsonArray toJson(Map<String, WinnersClaim> claims) {
         return claims.isEmpty()

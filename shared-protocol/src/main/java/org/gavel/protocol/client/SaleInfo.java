@@ -43,7 +43,7 @@ import org.gavel.protocol.wire.Worded;
  *     gives away a maximum, so show it only to a clerk who is about to accept that lot.
  * @param terms the terms with which the sale was created, or null if this record does not come from a cluster
  * @param plannedCloseMs the closing time of a sale that has not begun, in ms since 1970; or null. See {@link #closing}.
- * @param closingTerms for those who may be a clerk, the terms that a paper bid meets, by lot number; otherwise empty
+ * @param closingTerms for the staff, the terms that a paper bid meets, by lot number; otherwise empty
  * @param listed for a clerk, the lots as they were entered, with their reserves and increments; otherwise empty
  * @param rules the version of the rules under which the sale runs or has ended
  */
@@ -239,7 +239,9 @@ public record SaleInfo(
                 .distinct()
                 .toList();
         boolean isClerk = clerks.contains(you.toString());
-        boolean mayBeClerk = isClerk || (operators.exist() ? operators.mayOperate() : !sale.deskClosed());
+        boolean isFinished = phase == SalePhase.FINISHED;
+        // Nobody can become a clerk of a finished sale, so a desk that was left open then counts for everybody.
+        boolean isStaff = isClerk || (operators.exist() ? operators.mayOperate() : isFinished && !sale.deskClosed());
         return new SaleInfo(
                 auction.terms().auctionId(),
                 auction.terms().item().title(),
@@ -265,7 +267,7 @@ public record SaleInfo(
                 isClerk ? acceptPrices(sale) : Map.of(),
                 terms,
                 phase == SalePhase.PREPARED && sale.closesAtMs() != 0 ? sale.closesAtMs() : null,
-                mayBeClerk ? ClosingTerms.of(sale, terms, phase == SalePhase.FINISHED) : Map.of(),
+                isStaff ? ClosingTerms.of(sale, terms, isFinished) : Map.of(),
                 isClerk ? sale.lots().stream().map(LotState::lot).toList() : List.of(),
                 sale.rules());
     }

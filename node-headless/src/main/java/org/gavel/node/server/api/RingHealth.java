@@ -234,7 +234,9 @@ public final class RingHealth {
     String ledgerDoubt() {
         RingView view = current.view();
         if (!current.ring().state().founded()) {
-            return "This cluster is new and has only " + view.size() + " of the "
+            return view.size() >= context.settings().founders()
+                    ? "This cluster is new, and is still forming. Try again in a moment."
+                    : "This cluster is new and has only " + view.size() + " of the "
                     + context.settings().founders()
                     + " nodes that it needs. If an event was held, switch its other machines on.";
         }

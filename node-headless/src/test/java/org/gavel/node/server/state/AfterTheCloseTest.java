@@ -65,10 +65,8 @@ class AfterTheCloseTest {
     }
 
     @Test
-    void shouldKeepTheMaximumFromWhoeverCannotBeAClerk() throws MalformedException {
-        SaleOnPaper sale = sold(RuleSet.CURRENT, "");
-        sale.say(SaleWord.closeDesk());
-        SaleInfo seen = seenBy(STRANGER, sale);
+    void shouldKeepTheMaximumFromABidderWhileTheSaleRuns() throws MalformedException {
+        SaleInfo seen = seenBy(STRANGER, sold(RuleSet.CURRENT, ""));
 
         assertThat(seen.closingTerms()).isEmpty();
         assertThat(paper(seen).mayUndersell()).isTrue();
