@@ -17,6 +17,7 @@ import org.gavel.node.cli.event.EventCommands;
 import org.gavel.node.cli.options.ClientOptions;
 import org.gavel.node.cli.options.Mistakes;
 import org.gavel.node.cli.options.Settings;
+import org.gavel.node.cli.options.VerbatimArguments;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.StandardStream;
@@ -54,7 +55,7 @@ public final class GavelNode {
     private static final Map<String, String> OTHER_WORDS = Map.of("version", "--version", "-version", "--version", "-help", "--help", "-?", "--help", "/?", "--help", "?", "--help");
 
     /** How the names of the jar's entries begin that any run needs: our own, then the libraries'. */
-    private static final List<String> NEEDED = List.of("org/gavel/protocol/", "org/gavel/node/", "META-INF/", "ch/qos/logback/", "org/slf4j/", "com/google/", "picocli/");
+    private static final List<String> NEEDED = List.of("org/gavel/protocol/", "org/gavel/node/", "META-INF/", "ch/qos/logback/", "org/slf4j/", "com/google/", "picocli/", "org/jline/utils/Levenshtein");
     private static final List<String> NEEDED_BY_CLIENTS = List.of("org/jline/", "org/HdrHistogram/", "org/apache/commons/", "org/dhatim/", "com/fasterxml/", "org/codehaus/", "com/github/rzymek/", "net/coobird/", "io/nayuki/");
     /** A node keeps these libraries in memory only if it has the option that uses them. */
     private static final Map<String, String> NEEDED_BY_OPTION = Map.of("catalogue", "org/postgresql/", "web", "org/eclipse/jetty/");
@@ -151,7 +152,7 @@ public final class GavelNode {
             useShellConnection(word, outer);
             if (word.getCommand() instanceof ClientCommand) {
                 Shell.FIXED.forEach(option -> hide(word.getCommandSpec(), option));
-                word.setDefaultValueProvider(argument -> argument.isOption() && ((OptionSpec) argument).longestName().equals("--as") ? outer.as() : null);
+                word.setDefaultValueProvider(VerbatimArguments.of(argument -> argument.isOption() && ((OptionSpec) argument).longestName().equals("--as") ? outer.as() : null));
             }
         }
     }
@@ -175,12 +176,13 @@ public final class GavelNode {
         line.setSubcommandsCaseInsensitive(true);
         line.setOptionsCaseInsensitive(true);
         line.setCaseInsensitiveEnumValuesAllowed(true);
+        VerbatimArguments.apply(line);
         Mistakes.nameNumbersPlainly(line);
         Mistakes.nameFiles(line);
         line.setOut(writer(context.lines()::out));
         line.setErr(writer(context.lines()::err));
         if (settings != null) {
-            line.setDefaultValueProvider(settings);
+            line.setDefaultValueProvider(VerbatimArguments.of(settings));
         }
         line.setParameterExceptionHandler((mistake, args) -> onMistake(context, mistake, settings));
         line.setExecutionExceptionHandler((failure, itself, parsed) -> {

@@ -6,6 +6,7 @@ import java.util.OptionalInt;
 import org.gavel.node.cli.options.Mistakes;
 import org.gavel.node.cli.options.PeerConverter;
 import org.gavel.node.cli.options.Settings;
+import org.gavel.node.cli.options.VerbatimArguments;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.text.SystemText;
@@ -29,12 +30,13 @@ public final class SharedOptions {
      */
     public static OptionalInt parse(Object options, Runnable check, String program, String[] args) {
         CommandLine line = new CommandLine(options);
+        VerbatimArguments.apply(line);
         Mistakes.nameNumbersPlainly(line);
         Mistakes.nameFiles(line);
         try {
             Mistakes.refuseLostCharacters(args);
             Settings settings = new Settings(SystemText.environment(), Computer.Platform.current(), SystemText.home());
-            line.setDefaultValueProvider(option -> setting(settings, option));
+            line.setDefaultValueProvider(VerbatimArguments.of(option -> setting(settings, option)));
             if (CommandLine.printHelpIfRequested(line.parseArgs(args))) {
                 return OptionalInt.of(0);
             }

@@ -33,7 +33,7 @@ record Prompt(ShellSyntax syntax, CommandContext context, ClientOptions options,
         // Asking the terminal about grapheme clusters would swallow the lines that were typed or pasted ahead.
         try (Terminal terminal = TerminalBuilder.builder().system(true).dumb(true).graphemeCluster(false).encoding(StandardStream.OUT.charset()).build()) {
             Shell[] shell = new Shell[1];
-            LineReader reader = LineReaderBuilder.builder().terminal(terminal).appName("gavel")
+            LineReader reader = readerAt(terminal)
                     .variable(LineReader.HISTORY_FILE, historyFile())
                     .variable(LineReader.HISTORY_SIZE, HISTORY_LINES_MAX)
                     .variable(LineReader.HISTORY_FILE_SIZE, HISTORY_LINES_MAX)
@@ -50,6 +50,11 @@ record Prompt(ShellSyntax syntax, CommandContext context, ClientOptions options,
             loop(reader, shell[0]);
         }
         return ExitCode.DONE;
+    }
+
+    /** Without the option, JLine replaces "!!" with the previous line, and drops backslashes. */
+    static LineReaderBuilder readerAt(Terminal terminal) {
+        return LineReaderBuilder.builder().terminal(terminal).appName("gavel").option(LineReader.Option.DISABLE_EVENT_EXPANSION, true);
     }
 
     /** Returns the history, made private: it may hold maximum bids, and JLine warns if others can read it. */
@@ -77,9 +82,10 @@ record Prompt(ShellSyntax syntax, CommandContext context, ClientOptions options,
         }
     }
 
-    private static String answer(LineReader reader, String question) {
+    static String answer(LineReader reader, String question) {
         try {
-            return reader.readLine(question);
+            // JLine reads a prompt as a pattern, in which a percent sign begins a placeholder.
+            return reader.readLine(question.replace("%", "%%"));
         } catch (UserInterruptException | EndOfFileException e) {
             // Walking away from the question is a no.
             return "no";

@@ -4,11 +4,12 @@ import org.jline.reader.impl.DefaultParser;
 
 /**
  * Splits a line as a shell does, except that an apostrophe inside a word is literal, as in {@code 1'250} and
- * {@code O'Brien}.
+ * {@code O'Brien}, and so is a backslash, as in a Windows path.
  */
 final class ShellTokenizer extends DefaultParser {
     ShellTokenizer() {
         setEofOnUnclosedQuote(true);
+        setEscapeChars(null);
     }
 
     @Override
