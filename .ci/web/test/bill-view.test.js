@@ -43,6 +43,26 @@ test("the bill has one line for the tickets of one lot and price, with their num
   assert.deepEqual(rows.children.map(String), ["2 × Seat No. 2/1, 2/7 €20.00", "Seat No. 2/4 €7.00"]);
 });
 
+test("the premium's line says that tickets are exempt, and only on a bill that has some", () => {
+  const bills = new FakeElement();
+  globalThis.document = {
+    createElement: () => new FakeElement(),
+    getElementById: (id) => (id === "bills" ? bills : new FakeElement()),
+  };
+  const billOf = (...purchases) => {
+    const sales = new Sales(() => 0);
+    sales.apply({ saleId: "s", premiumPermille: 100, complete: true });
+    sales.setMe({ paddle: 23, lots: [], bills: [{ currency: "€", purchases, extras: [], premiumCents: 500 }] });
+    new BillView({ sales, session: { loadShortCode() {} }, servers: {} }).render(true);
+    return String(bills);
+  };
+  const clock = { saleId: "s", lot: "1", title: "Clock", priceCents: 5000 };
+  const ticket = { saleId: "other", lot: "2/1", listedLot: "2", title: "Seat", priceCents: 1000 };
+
+  assert.match(billOf(clock), /premium \(10%\)€5/);
+  assert.match(billOf(clock, ticket), /premium \(10%\), except on tickets and other fixed prices€5/);
+});
+
 test("a bill with a refund does not ask the guest to pay", () => {
   const note = new FakeElement();
   globalThis.document = {

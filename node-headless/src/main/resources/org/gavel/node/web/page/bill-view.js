@@ -1,5 +1,5 @@
 import { byId, element, setChildren, setText, show } from "./dom.js";
-import { formatList, formatPercent, locale, t } from "./locale.js";
+import { formatList, formatPercent, locale, sentences, t } from "./locale.js";
 import { LotRows } from "./lot-rows.js";
 import { formatMoney } from "./money.js";
 import { Picture } from "./picture.js";
@@ -31,7 +31,8 @@ export class BillView {
 
   clear() {
     this.#drawn = "";
-    for (const id of ["bill-paddle", "bill-name", "short-code", "short-code-note"]) setText(byId(id), "");
+    for (const id of ["bill-paddle", "bill-name", "bill-shared", "short-code", "short-code-note"])
+      setText(byId(id), "");
     for (const id of ["bill-due", "bills", "bill-open-lots"]) byId(id).replaceChildren();
   }
 
@@ -50,6 +51,7 @@ export class BillView {
     setText(byId("bill-paddle"), String(session.guest?.paddle));
     setText(byId("bill-name"), session.guest?.name);
     setText(byId("bill-note"), !me || me.billsKnown === false ? unknown : note);
+    setText(byId("bill-shared"), me?.billPaddles && sharedNote(me.billPaddles));
     show(byId("bill-forgetful"), !session.isDurable);
     show(byId("payment"), me?.paymentNote && owes);
     this.#renderShortCode(hasMoved);
@@ -113,17 +115,11 @@ export class BillView {
         element("span", "line", name, " ", element("span", "", money(units * purchase.priceCents))),
       );
     });
-    const rates = new Set(bill.purchases.map(({ saleId }) => sales.get(saleId)?.premiumPermille));
-    const [rate] = rates;
     const sums = element("dl", "sums");
     const add = (name = "", cents = 0, className = "") =>
       sums.append(element("div", "line " + className, element("dt", "", name), element("dd", "", money(cents))));
     if (rows.length && bill.priceCents !== bill.totalCents) add(t("bill.subtotal"), bill.priceCents);
-    if (bill.premiumCents)
-      add(
-        rate && rates.size === 1 ? t("bill.premiumRate", { percent: formatPercent(rate) }) : t("bill.premium"),
-        bill.premiumCents,
-      );
+    if (bill.premiumCents) add(premiumLabel(bill.purchases, sales), bill.premiumCents);
     for (const extra of bill.extras) add(extra.title, extra.amountCents);
     add(isFinal ? t("bill.total") : t("bill.totalSoFar"), bill.totalCents, bill.paidCents ? "" : "total");
     if (bill.paidCents) {
@@ -138,6 +134,25 @@ export class BillView {
     );
     return element("section", "", heading, element("ul", "rows", ...rows), sums);
   }
+}
+
+/** @param {number[]} paddles those of a merged bill, without any that another guest also holds */
+const sharedNote = (paddles) =>
+  sentences(
+    t("bill.shared"),
+    paddles.length > 1 && t("bill.sharedPaddles", { numbers: formatList(paddles.map(String)) }),
+  );
+
+/**
+ * Names the buyer's premium, with its rate if there is only one. Purchases at a fixed price have no premium.
+ * @param {Purchase[]} purchases
+ * @param {Map<string, Sale>} sales
+ */
+function premiumLabel(purchases, sales) {
+  const lots = purchases.filter((purchase) => !purchase.listedLot);
+  const [rate, ...others] = new Set(lots.map(({ saleId }) => sales.get(saleId)?.premiumPermille));
+  const premium = rate && !others.length ? t("bill.premiumRate", { percent: formatPercent(rate) }) : t("bill.premium");
+  return lots.length < purchases.length ? t("bill.premiumExempt", { premium }) : premium;
 }
 
 /**

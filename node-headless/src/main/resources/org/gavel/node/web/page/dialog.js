@@ -35,8 +35,7 @@ export class Dialog {
       this.#setError("");
       this.render();
     };
-    byId("dialog-no").onclick = () => this.#finish(false);
-    byId("dialog-picture").onclick = () => touch.isHeld || this.#finish(false);
+    for (const id of ["dialog-no", "dialog-picture"]) byId(id).onclick = () => touch.isHeld || this.#finish(false);
     byId("dialog").onclick = ({ target, currentTarget }) => {
       if (target === currentTarget && !touch.isHeld) this.#finish(false);
     };
@@ -95,6 +94,7 @@ export class Dialog {
     setText(byId("dialog-yes"), yes);
     setText(byId("dialog-cost"), cost);
     setAttribute(byId("dialog-yes"), "aria-disabled", !field && this.#touch.isHeld);
+    setAttribute(byId("dialog-no"), "aria-disabled", this.#touch.isHeld);
   }
 
   /** @param {(Question & {close: () => void}) | undefined} question */

@@ -16,6 +16,9 @@ const EMPTY = {
 /** @param {Sale} sale */
 const groupName = (sale) => (sale.way === "single" ? t("list.singles") : sale.title);
 
+/** @param {{current: Lot[], ended: Lot[]}} list */
+const hasLots = ({ current, ended }) => current.length + ended.length > 0;
+
 /** Shows the lots of all sales or of one, with the search and the filters. */
 export class ListView {
   element = byId("list");
@@ -98,7 +101,7 @@ export class ListView {
     show(byId("list-tools"), lots.length || all.length > 1);
 
     // Rows come, go and change places only while the guest's fingers rest, and the rows in sight stay where they are.
-    const wasEmpty = !this.#shown.current.length && !this.#shown.ended.length;
+    const wasEmpty = !hasLots(this.#shown);
     const rearranges = isAsked || wasEmpty || !touch.isRecent;
     const anchor = !isAsked && rearranges && scrollY > 0 && this.#anchor(lists[this.#filter].current);
     const anchorTop = anchor ? anchor.getBoundingClientRect().top : 0;
@@ -108,6 +111,7 @@ export class ListView {
       setText(byId("list-note"), only && listNote(sales, only));
     }
     this.#renderRows(groups.size > 1 && this.#filter !== "soon" && !order);
+    setText(byId("list-empty"), !hasLots(this.#shown) && this.#whyEmpty(lots, category));
     const shift = anchor && anchor.isConnected ? anchor.getBoundingClientRect().top - anchorTop : 0;
     if (shift) scrollBy(0, shift);
     return groups.size === 1 ? [...groups][0] : t("bill.lots");
@@ -138,9 +142,17 @@ export class ListView {
     setText(byId("ended-count"), t(won ? "list.countWon" : "list.count", { count: ended.length, won }));
     setChildren(byId("ended"), isOpen ? ended.slice(0, this.#limit).map(row) : []);
     show(byId("ended-more"), isOpen && ended.length > this.#limit);
-    const waiting = t(sales.isStalled ? "page.notAnswering" : "list.loading");
-    const empty = !sales.isLoaded ? waiting : query ? t("list.noMatch") : t(EMPTY[this.#filter]);
-    setText(byId("list-empty"), !current.length && !ended.length && empty);
+  }
+
+  /**
+   * @param {Lot[]} lots
+   * @param {string} category
+   */
+  #whyEmpty(lots, category) {
+    const { sales } = this.#page;
+    if (!sales.isLoaded) return t(sales.isStalled ? "page.notAnswering" : "list.loading");
+    if (category && hasLots(filterLots(sales, lots, this.#search)[this.#filter])) return t("list.otherCategory");
+    return inputById("search").value.trim() ? t("list.noMatch") : t(EMPTY[this.#filter]);
   }
 
   /**

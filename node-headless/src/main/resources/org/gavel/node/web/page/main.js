@@ -6,6 +6,7 @@ import { startHandover } from "./handover.js";
 import { Language } from "./language.js";
 import { Messages } from "./messages.js";
 import { Outbox } from "./outbox.js";
+import { Positions } from "./positions.js";
 import { Revocations } from "./revocations.js";
 import { Router } from "./router.js";
 import { Sales } from "./sales.js";
@@ -38,6 +39,7 @@ page.outbox = new Outbox(store, page, (bid, answer) => page.messages.report(bid,
 page.touch = new Touch();
 page.dialog = new Dialog(page.touch);
 page.router = new Router(render, (link) => signIn(page, link));
+page.positions = new Positions(store, page);
 page.messages = new Messages(page);
 page.language = new Language(store, page);
 const screen = new Screen(page);
@@ -61,7 +63,10 @@ function renderIn(delayMs) {
 
 /** @param {boolean} hasLeft */
 function changeGuest(hasLeft) {
-  if (hasLeft) screen.clear();
+  if (hasLeft) {
+    screen.clear();
+    page.positions.forget();
+  }
   page.sales.setMe(undefined);
   page.messages.clear();
   wake();

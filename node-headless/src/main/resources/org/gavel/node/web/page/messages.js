@@ -2,9 +2,10 @@ import { byId, element, setAttribute, setText, show } from "./dom.js";
 import { sleep } from "./http.js";
 import { sentences, t } from "./locale.js";
 import { isStale } from "./outbox.js";
+import { newsOf, outlastsPosition } from "./position-news.js";
 import { linkTo } from "./router.js";
 import { lotKey } from "./sales.js";
-import { answerMessage, bidSentence, leadMessage, standingMessage, takenBackMessage } from "./wording.js";
+import { answerMessage, bidSentence, newsMessage } from "./wording.js";
 
 /** News that calls for action stays until it is dismissed. Other news goes away by itself. */
 const BRIEF_MS = 6000;
@@ -14,12 +15,8 @@ const SLOW_BID_MS = 1500;
 
 /** Tells the guest what has happened, at an edge of the screen, where a message moves no row and no button. */
 export class Messages {
-  /** @type {Map<string, Message & {untilMs: number}>} The latest message of each lot, oldest first. */
+  /** @type {Map<string, Message & {untilMs: number, hadLot: boolean}>} The latest message of each lot, oldest first. */
   #messages = new Map();
-  /** @type {Map<string, Standing>} */
-  #standings = new Map();
-  /** @type {Map<string, number>} The number of bids on each lot on which the guest had the highest one. */
-  #leads = new Map();
   /** Counts the answers to the guest's bids, each of which may have added to a history. */
   answers = 0;
   #openLot = "";
@@ -39,8 +36,6 @@ export class Messages {
 
   clear() {
     this.#messages.clear();
-    this.#standings.clear();
-    this.#leads.clear();
     this.#staleKey = "";
     for (const id of ["message-title", "message-text", "stale-title"]) setText(byId(id), "");
     byId("announcements").replaceChildren();
@@ -54,7 +49,9 @@ export class Messages {
     const isBrief = message.tone === "plain" || message.tone === "good";
     this.#addedAtMs = performance.now();
     this.#messages.delete(key);
-    this.#messages.set(key, { ...message, untilMs: isBrief ? performance.now() + BRIEF_MS : Infinity });
+    const hadLot = this.#page.sales.lots.some((lot) => lot.key === key);
+    this.#messages.set(key, { ...message, hadLot, untilMs: isBrief ? performance.now() + BRIEF_MS : Infinity });
+    this.#page.positions.setUnread(key, isBrief ? undefined : message.news);
     this.announce(`${message.title}. ${message.text ?? ""}`);
   }
 
@@ -74,7 +71,7 @@ export class Messages {
    * @param {Answer} answer
    */
   async report(bid, answer) {
-    const { sales } = this.#page;
+    const { sales, positions } = this.#page;
     const isAccepted = answer.result === "accepted";
     const find = () => {
       const lot = sales.me && sales.find(bid.saleId, bid.lot);
@@ -90,20 +87,21 @@ export class Messages {
     const lot = find();
     const standing = lot && sales.standing(lot);
     const key = lotKey(bid.saleId, bid.lot);
-    if (isAccepted && standing) this.#standings.set(key, standing);
+    if (isAccepted && standing) positions.update(lot);
     this.answers++;
     this.add({ ...answerMessage(bid, answer, lot, standing), isRefusal: !isAccepted }, key);
   }
 
   render() {
-    const { sales, outbox, revocations, connection, router } = this.#page;
+    const { sales, outbox, revocations, connection, router, positions } = this.#page;
     const lots = new Map(sales.lots.map((lot) => [lot.key, lot]));
     for (const lot of lots.values()) this.#watch(lot);
     this.#dropRefusalsOfOtherLots();
-    for (const [key, { untilMs, standing }] of this.#messages) {
-      const hasLostItsLot = standing && sales.isLoaded && !lots.has(key);
-      if (hasLostItsLot || performance.now() > untilMs) this.#messages.delete(key);
+    for (const [key, { untilMs, isRefusal, hadLot }] of this.#messages) {
+      const hasLostItsLot = hadLot && !isRefusal && sales.isLoaded && !lots.has(key);
+      if (hasLostItsLot || performance.now() > untilMs) this.#remove(key);
     }
+    positions.save(lots);
 
     const slow = outbox.bids.find((bid) => !isStale(bid) && Date.now() - bid.wantedAtMs > SLOW_BID_MS);
     const lost = sales.byId.size ? t("page.lost") : t("page.unreachable");
@@ -131,11 +129,11 @@ export class Messages {
       isElsewhere && (sales.standing(lot) === "outbid" ? t("bid.again") : t("page.view")),
     );
     byId("message-action").onclick = () => {
-      this.#messages.delete(key);
+      this.#remove(key);
       if (lot) router.go(linkTo(lot));
     };
     byId("message-close").onclick = () => {
-      this.#messages.delete(key);
+      this.#remove(key);
       this.#page.render();
     };
   }
@@ -152,31 +150,28 @@ export class Messages {
 
   /** @param {Lot} lot */
   #watch(lot) {
-    const { sales, outbox } = this.#page;
+    const { sales, outbox, positions } = this.#page;
     const pending = outbox.pendingOn(lot);
     // The answer to the guest's own bid says what became of it.
-    if (pending && !isStale(pending)) {
-      this.#messages.delete(lot.key);
-      this.#leads.delete(lot.key);
-      return;
-    }
-    const before = this.#standings.get(lot.key);
-    const standing = sales.standing(lot);
+    if (pending && !isStale(pending)) return this.#remove(lot.key);
+    const change = positions.update(lot);
+    if (!change) return;
+    const { before, after } = change;
+    const word = (/** @type {News} */ news) => newsMessage(lot, news, after, sales.maximumCents(lot));
+    const news = newsOf(before, after);
     const shown = this.#messages.get(lot.key);
-    const regained = leadMessage(lot, shown?.isRegained ? "outbid" : before, standing, sales.maximumCents(lot));
-    const message = standing && (regained ?? standingMessage(lot, standing, sales.priceCents(lot)));
-    const isHigh = sales.isHighBidder(lot);
-    // A rival who outbids the guest adds a bid.
-    const isTakenBack = !!sales.me && !isHigh && lot.state === "open" && lot.bids <= (this.#leads.get(lot.key) ?? -1);
-    if (isHigh) this.#leads.set(lot.key, lot.bids);
-    else this.#leads.delete(lot.key);
-    if (isHigh && shown?.isTakenBack) this.#messages.delete(lot.key);
-    if (shown?.standing && shown.standing !== standing) this.#messages.delete(lot.key);
+    const hasMoved = before && before.name !== after.name;
+    if (news) this.add(word(news), lot.key);
+    else if (hasMoved && !shown?.isRefusal && !outlastsPosition(after.unread)) this.#remove(lot.key);
     // The price moves on while the message is shown.
-    else if (shown && message && shown.title === message.title) shown.text = message.text;
-    if (isTakenBack) this.add(takenBackMessage(lot), lot.key);
-    else if (message && before && before !== standing) this.add(message, lot.key);
-    this.#standings.set(lot.key, standing);
+    else if (shown?.news) Object.assign(shown, word(shown.news));
+    else if (after.unread) this.add(word(after.unread), lot.key);
+  }
+
+  /** @param {string} key */
+  #remove(key) {
+    this.#messages.delete(key);
+    this.#page.positions.setUnread(key);
   }
 
   /** @param {PendingBid | undefined} bid */

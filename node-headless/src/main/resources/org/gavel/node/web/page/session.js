@@ -5,7 +5,13 @@ const CHECK_IN_ATTEMPTS = 5;
 /** A server can lag behind a check-in, so a single refusal does not prove that a token is invalid. */
 const REFUSALS_MAX = 4;
 const REFUSAL_PAUSE_MS = 500;
-const NOBODY = { guest: undefined, refused: undefined, proposedToken: undefined, proposedContact: undefined };
+const NOBODY = {
+  guest: undefined,
+  refused: undefined,
+  proposedToken: undefined,
+  proposedName: undefined,
+  proposedContact: undefined,
+};
 
 /** Knows who the guest is. All tabs share this through the store. */
 export class Session {
@@ -133,14 +139,16 @@ export class Session {
   }
 
   /**
-   * Checks in, and returns the server's last answer. The stored token makes a repeat the same guest.
+   * Checks in, and returns the server's last answer. The stored token makes a repeat the same guest. Another name
+   * gets a new token, because a check-in without an answer may have given the stored one to the first name.
    * @param {{name: string, contact?: string, onlyNewName: boolean}} fields
    * @param {string} typedCode
    */
   async checkIn(fields, typedCode) {
-    const token = this.#saved.proposedToken ?? randomId();
+    const { proposedToken, proposedName = "" } = this.#saved;
+    const token = (nameKey(proposedName) === nameKey(fields.name) && proposedToken) || randomId();
     const joinCode = cleanCode(typedCode) || this.#saved.joinCode || undefined;
-    this.#save({ proposedToken: token, proposedContact: fields.contact });
+    this.#save({ proposedToken: token, proposedName: fields.name, proposedContact: fields.contact });
     const answer = await this.#insist("/bidders", { joinCode, body: { ...fields, token, joinCode } });
     if (answer.status === 401) this.setJoinCode("");
     else if (!isUnanswered(answer.status)) this.#save({ joinCode });

@@ -99,6 +99,22 @@
  */
 
 /**
+ * The guest's standing on a lot at one moment. A guest without a part in it has "none", or "closed" once it is over.
+ * @typedef {object} Position
+ * @property {Exclude<Standing, ""> | "none" | "closed"} name
+ * @property {number} priceCents
+ * @property {number} units how many the guest has of a lot with a fixed price
+ * @property {News} [unread] the news that the guest has not dismissed yet
+ */
+
+/**
+ * What a guest is told about a lot. "again" is a bid that binds the guest again, "wonLater" a win or its price after a
+ * correction, "undone" a purchase whose lot is on sale again, and "notYetWon" a win that is only the highest bid again.
+ * @typedef {Exclude<Standing, ""> | "again" | "atOnce" | "takenBack" | "wonLater" | "undone" | "reopened" | "notYetWon"
+ *   | "fewer"} News
+ */
+
+/**
  * @typedef {object} HistoryLine
  * @property {string} kind
  * @property {number} [atMs]
@@ -159,6 +175,7 @@
  * @property {Pick<Guest, "paddle" | "instance" | "erasure">} [refused]
  * @property {string} [joinCode]
  * @property {string} [proposedToken]
+ * @property {string} [proposedName] the name that was sent with the proposed token
  * @property {string} [proposedContact]
  * @property {number} [signedOutAtMs]
  */
@@ -228,10 +245,8 @@
  * @property {"good" | "bad" | "warn" | "plain"} tone
  * @property {string} title
  * @property {string} [text]
- * @property {boolean} [isRegained] it says that the guest has the highest bid again
- * @property {boolean} [isTakenBack] it is withdrawn when the guest has the highest bid again
+ * @property {News} [news] the message is worded again when its lot changes
  * @property {boolean} [isRefusal] the message is not carried along to other lots
- * @property {Standing} [standing] the message is withdrawn when the guest's standing on its lot is another
  */
 
 /**
@@ -247,6 +262,7 @@
  * @property {import("./router.js").Router} router
  * @property {import("./dialog.js").Dialog} dialog
  * @property {import("./messages.js").Messages} messages
+ * @property {import("./positions.js").Positions} positions
  * @property {import("./touch.js").Touch} touch
  * @property {import("./language.js").Language} language
  * @property {() => void} render

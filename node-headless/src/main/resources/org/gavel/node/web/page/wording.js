@@ -20,15 +20,26 @@ export const STANDINGS = {
   bought: ["standing.bought", "good"],
 };
 
-/** @type {Partial<Record<Standing, [tone: Message["tone"], title: string, text: string]>>} */
-const STANDING_NEWS = {
+/** @type {Record<News, [tone: Message["tone"], title: string, ...texts: string[]]>} */
+const NEWS = {
+  winning: ["good", "news.winning", "news.againText"],
+  reserve: ["warn", "news.highest", "news.belowReserve"],
+  again: ["warn", "news.again", "news.againText"],
   outbid: ["bad", "news.outbid", "news.outbidText"],
+  atOnce: ["bad", "news.atOnce", "news.atOnceText"],
   partner: ["good", "news.partner", "news.partnerText"],
+  takenBack: ["warn", "news.takenBack", "news.takenBackText"],
   won: ["good", "news.won", "news.wonText"],
+  wonLater: ["warn", "news.won", "news.wonText"],
   lost: ["plain", "news.lost", "news.lostText"],
   reassigned: ["warn", "news.reassigned", "news.reassignedText"],
   unsold: ["plain", "news.unsold", "news.unsoldText"],
   cancelled: ["warn", "news.cancelled", "news.cancelledText"],
+  undone: ["warn", "news.cancelled", "news.cancelledText", "news.undoneText"],
+  reopened: ["warn", "news.reopened", "news.reopenedText"],
+  notYetWon: ["warn", "news.reopened", "news.notYetWonText", "news.againText"],
+  bought: ["warn", "news.bought", "news.unitsText"],
+  fewer: ["warn", "news.cancelled", "news.unitsText"],
 };
 
 const BID_SENTENCES = {
@@ -160,25 +171,26 @@ export function bidSentence({ kind, cents, count = 1, money, title }, state) {
 }
 
 /**
+ * Words the news about a lot, with the lot's present price.
  * @param {Lot} lot
- * @param {Standing} standing
- * @returns {Message | undefined}
+ * @param {News} news
+ * @param {{priceCents: number, units?: number}} position
+ * @param {number} maximumCents the guest's maximum, which the history showed to everybody when it was outbid
+ * @returns {Message}
  */
-export function standingMessage(lot, standing, priceCents = lot.priceCents) {
-  const news = STANDING_NEWS[standing];
-  if (!news) return undefined;
+export function newsMessage(lot, news, { priceCents, units } = lot, maximumCents = 0) {
   const values = {
     price: formatMoney(priceCents, lot.sale),
     title: shorten(lot.title),
     name: bidderName({ name: lot.leaderName, paddle: lot.paddle }),
+    number: units,
   };
-  const [tone, title, text] = news;
-  return {
-    tone,
-    title: t(title, values),
-    text: standing === "won" ? wonText(priceCents, lot.sale) : t(text, values),
-    standing,
-  };
+  const [tone, title, ...texts] = NEWS[news];
+  const text = sentences(
+    ...texts.map((key) => (key === "news.wonText" ? wonText(priceCents, lot.sale) : t(key, values))),
+    news === "again" && maximumCents > priceCents && exposedSentence(lot, maximumCents),
+  );
+  return { tone, title: t(title, values), text, news };
 }
 
 /**
@@ -194,7 +206,7 @@ export function answerMessage(bid, answer, lot, standing) {
   const { title } = bid;
   if (answer.code === "sale-over" || (answer.code === "no-such-sale" && isStale(bid))) {
     // An earlier attempt may have arrived in time.
-    if (lot && standing === "won") return /** @type {Message} */ (standingMessage(lot, standing));
+    if (lot && standing === "won") return newsMessage(lot, standing);
     return {
       tone: "warn",
       title: t("news.finished"),
@@ -213,23 +225,22 @@ export function answerMessage(bid, answer, lot, standing) {
       tone: "good",
       title: t("news.bought", { title }),
       text: wonText(bid.cents, lot?.sale ?? bid.money),
-      standing,
     };
   }
   if (!answer.winning && (!standing || standing === "outbid" || standing === "partner")) {
     const text = t("news.atOnceText", { price });
-    return { tone: "bad", title: t("news.atOnce", { title }), text, standing };
+    return { tone: "bad", title: t("news.atOnce", { title }), text, news: "atOnce" };
   }
   if (standing === "reserve") {
     const maximum = answer.maximumCents ?? (bid.kind === "maximumCents" ? bid.cents : 0);
     const text = maximum
       ? t("maximum.below", { amount: formatMoney(maximum, bid.money) })
       : t("news.belowReserve", { price });
-    return { tone: "warn", title: t("news.highest", { title }), text, standing };
+    return { tone: "warn", title: t("news.highest", { title }), text };
   }
   const text = t(bid.kind === "maximumCents" ? "maximum.accepted" : "bid.accepted", { amount, price });
-  const since = lot && standing && standingMessage(lot, standing);
-  return since || { tone: "good", title: t("news.winning", { title }), text, standing };
+  if (lot && standing && standing !== "winning") return newsMessage(lot, standing);
+  return { tone: "good", title: t("news.winning", { title }), text };
 }
 
 /**
@@ -248,38 +259,11 @@ function rejection(bid, { reasonCode, code, minimumCents }) {
 export const isTooLow = (code = "") => /^(bid-too-low|below-start-price|maximum-too-low)$/.test(code);
 
 /**
- * Tells a guest who was outbid that their bid is the highest again, as after an undo. That bid is binding, so the
- * message stays until it is dismissed.
- * @param {Lot} lot
- * @param {Standing | undefined} before
- * @param {Standing} standing
- * @param {number} maximumCents the guest's maximum, which the history showed to everybody when it was outbid
- * @returns {Message | undefined}
- */
-export function leadMessage(lot, before, standing, maximumCents = 0) {
-  if (!["outbid", "lost"].includes(before ?? "") || !["winning", "reserve"].includes(standing)) return undefined;
-  const text = sentences(
-    t("news.againText", { price: formatMoney(lot.priceCents, lot.sale) }),
-    maximumCents > lot.priceCents && exposedSentence(lot, maximumCents),
-  );
-  return { tone: "warn", title: t("news.again", { title: shorten(lot.title) }), text, standing, isRegained: true };
-}
-
-/**
  * @param {Lot} lot
  * @param {number} maximumCents
  */
 export const exposedSentence = (lot, maximumCents) =>
   t("maximum.exposed", { amount: formatMoney(maximumCents, lot.sale) });
-
-/**
- * @param {Lot} lot
- * @returns {Message}
- */
-export function takenBackMessage(lot) {
-  const title = t("news.takenBack", { title: shorten(lot.title) });
-  return { tone: "warn", title, text: t("news.takenBackText"), isTakenBack: true };
-}
 
 /** Words a server's refusal by its code, because the server's own sentence is always English. */
 export const refusal = (code = "") => t(REJECTIONS.find(([codes]) => codes.test(code))?.[1] ?? "refusal.other");

@@ -79,6 +79,22 @@ class BiddingInBrowserTest extends SharedSale {
         page.awaitIn("region", "Message", "Outbid at once on " + title, "The price is €12.");
         page.awaitIn("article", title, "Outbid", "Current bid €12");
         assertThat(page.text() + page.announced()).doesNotContain("87.65", "You are winning");
+
+        rivalBids("amountCents", 90_00);
+        page.awaitIn("region", "Message", "Outbid at once on " + title, "The price is €90.");
+    }
+
+    @Test
+    void shouldKeepTheMaximumOpenWhenTheSecondTapOfADoubleTapMeetsCancel() throws Exception {
+        arriveAtLot("Cleo");
+
+        page.script(
+                "arguments[0].click(); document.getElementById('dialog-no').click()",
+                page.find("button", "Set a maximum"));
+
+        page.type("textbox", "Your maximum*", "40");
+        page.tap("Set maximum to*");
+        page.awaitAnnounced("You are winning " + title);
     }
 
     @Test

@@ -104,6 +104,7 @@ class DeskInBrowserTest extends SharedSale {
         await(desk().mergeBills("" + paddle, "7"));
 
         page.awaitText(title);
+        page.awaitText("This bill is shared, and is paid only once. It covers paddles ");
         page.awaitIn("region", "How to pay", "<b>Pay</b> at", "Reference: Paddle " + paddle);
         assertThat(page.script("return [...document.querySelectorAll('#payment a')].map((link) => link.href)"))
                 .isEqualTo(List.of("https://pay.example.org/" + paddle));

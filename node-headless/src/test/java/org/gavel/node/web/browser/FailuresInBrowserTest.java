@@ -205,6 +205,24 @@ class FailuresInBrowserTest extends SharedSale {
         assertThat(ticketsSold()).isEqualTo(2);
     }
 
+    @Test
+    void shouldStillSayOutbidAfterAReloadAndAtAnotherAddress() throws Exception {
+        int paddle = arriveThroughEast("Ivo");
+        page.tap("Bid €10");
+        page.awaitAnnounced("Your bid of €10 was accepted.");
+        rivalBids("amountCents", 25_00);
+        page.awaitIn("region", "Message", "Outbid on " + title, "€25");
+
+        page.reload();
+        page.awaitIn("region", "Message", "Outbid on " + title, "€25");
+
+        venue.east.die();
+        venue.west.recover();
+        rivalBids("amountCents", 30_00);
+        awaitMoveToWest(paddle);
+        page.awaitIn("region", "Message", "Outbid on " + title, "€30");
+    }
+
     private int ticketsSold() throws Exception {
         return WebCluster.await(venue.cluster.clerk().sale(sale))
                 .lot("T")
