@@ -3,6 +3,7 @@ package org.gavel.node.text;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
+import org.jline.utils.Levenshtein;
 
 /** Suggests corrections for misspelt words. */
 public final class Spelling {
@@ -40,25 +41,8 @@ public final class Spelling {
         return word.substring(0, Math.min(word.length(), CHARS_MAX)).toLowerCase(Locale.ROOT);
     }
 
-    /**
-     * Returns the number of deletions, insertions, substitutions and adjacent transpositions (optimal string alignment
-     * distance).
-     */
+    /** Returns the number of deletions, insertions, substitutions and transpositions that turn one into the other. */
     static int distance(String a, String b) {
-        int[][] cost = new int[a.length() + 1][b.length() + 1];
-        for (int i = 0; i <= a.length(); i++) {
-            for (int j = 0; j <= b.length(); j++) {
-                if (i == 0 || j == 0) {
-                    cost[i][j] = i + j;
-                    continue;
-                }
-                int replaced = cost[i - 1][j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                cost[i][j] = Math.min(replaced, Math.min(cost[i - 1][j], cost[i][j - 1]) + 1);
-                if (i > 1 && j > 1 && a.charAt(i - 1) == b.charAt(j - 2) && a.charAt(i - 2) == b.charAt(j - 1)) {
-                    cost[i][j] = Math.min(cost[i][j], cost[i - 2][j - 2] + 1);
-                }
-            }
-        }
-        return cost[a.length()][b.length()];
+        return Levenshtein.distance(a, b);
     }
 }
