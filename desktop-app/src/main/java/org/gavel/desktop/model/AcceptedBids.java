@@ -10,6 +10,7 @@ import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.Plurals;
 
 /** Compares the bids that the app was told are accepted with what the cluster holds now. */
 final class AcceptedBids {
@@ -64,11 +65,11 @@ final class AcceptedBids {
         }
         int found = accepted.size() - outside;
         if (wrong.isEmpty() && found > 0) {
-            findings.passed(CheckFindings.count(found, "accepted bid") + " of this app " + (found == 1 ? "is" : "are")
+            findings.passed(Plurals.count(found, "accepted bid") + " of this app " + (found == 1 ? "is" : "are")
                     + " in the log once and in order. The log was read again from " + holder + ".");
         }
         if (outside > 0) {
-            findings.unchecked(CheckFindings.count(outside, "accepted bid") + ", because " + holder
+            findings.unchecked(Plurals.count(outside, "accepted bid") + ", because " + holder
                     + " supplied only "
                     + (log.lines().isEmpty() ? "a snapshot" : "entries " + log.firstIndex() + " to " + log.lastIndex())
                     + ".");
@@ -77,7 +78,7 @@ final class AcceptedBids {
 
     /** The result of a single item has at least as many bids and as high a price as any answer has named. */
     void compare(AuctionInfo result, CheckFindings findings) {
-        String stored = "The stored result, " + CheckFindings.count(result.bids(), "bid") + " up to "
+        String stored = "The stored result, " + Plurals.count(result.bids(), "bid") + " up to "
                 + money.format(result.priceCents()) + ", ";
         accepted.stream()
                 .filter(bid -> bid.answer().outcome().bids() > result.bids()

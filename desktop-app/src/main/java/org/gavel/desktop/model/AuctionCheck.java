@@ -18,6 +18,7 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * One run of "Check this auction". It reads the log again from the auctioneer, and compares it with the answers that
@@ -110,7 +111,7 @@ public final class AuctionCheck {
     private void checkBids(ClusterView view, AuctionLog log, CheckFindings findings) {
         long unanswered = sent.stream().filter(bid -> bid.answer() == null).count();
         if (unanswered > 0) {
-            findings.unchecked(CheckFindings.count(unanswered, "bid") + " without an answer.");
+            findings.unchecked(Plurals.count(unanswered, "bid") + " without an answer.");
         }
         if (accepted.isEmpty()) {
             findings.unchecked("whether accepted bids were kept, because this app has had none since it was opened.");
@@ -211,7 +212,7 @@ public final class AuctionCheck {
                 .max(Comparator.comparingLong(bid -> bid.waitMs(startedMs)))
                 .ifPresent(bid -> {
                     long ms = bid.waitMs(startedMs);
-                    findings.note("This app sent " + CheckFindings.count(sent.size(), "bid") + ". The longest wait was "
+                    findings.note("This app sent " + Plurals.count(sent.size(), "bid") + ". The longest wait was "
                             + (ms < 1_000 ? ms + " ms" : String.format(Locale.ROOT, "%.1f s", ms / 1e3))
                             + (bid.answer() == null ? ", without an answer." : "."));
                 });

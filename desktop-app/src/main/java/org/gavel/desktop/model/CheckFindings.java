@@ -26,8 +26,4 @@ final class CheckFindings {
     CheckReport report(String auctionId) {
         return new CheckReport(auctionId, items);
     }
-
-    static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
-    }
 }

@@ -11,6 +11,7 @@ import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryWords;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.text.Plurals;
 
 /** The part of an {@link AuctionCheck} that needs only the history, which outlives the auction's log. */
 final class HistoryAudit {
@@ -47,7 +48,7 @@ final class HistoryAudit {
         }
         if (!highBids.isEmpty()) {
             findings.passed("The history has "
-                    + CheckFindings.count(standingBids().size(), "standing bid") + ", and the price never falls."
+                    + Plurals.count(standingBids().size(), "standing bid") + ", and the price never falls."
                     + (sold > 0 ? " What was sold went to the high bidder." : ""));
         }
     }
@@ -79,7 +80,7 @@ final class HistoryAudit {
     }
 
     private static String ofThisApp(List<BidResult> answers) {
-        return CheckFindings.count(answers.size(), "accepted bid") + " of this app";
+        return Plurals.count(answers.size(), "accepted bid") + " of this app";
     }
 
     /** Compares the history with the result of a finished auction of one item. */

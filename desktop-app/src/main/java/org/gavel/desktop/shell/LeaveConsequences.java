@@ -7,6 +7,7 @@ import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.desktop.ui.BoardLine;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.web.Computer;
 
 /**
@@ -41,7 +42,7 @@ record LeaveConsequences(boolean ends, String loss) {
     }
 
     private static LeaveConsequences ofOwnNodes(int own, ClusterView view, List<BoardLine> board) {
-        String nodes = own == 1 ? "1 node runs" : own + " nodes run";
+        String nodes = Plurals.count(own, "node runs", "nodes run");
         if (view.alive() > own) {
             return new LeaveConsequences(
                     true,

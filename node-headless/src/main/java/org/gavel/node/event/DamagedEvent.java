@@ -20,6 +20,7 @@ import org.gavel.protocol.host.disk.NewerFormatException;
 import org.gavel.protocol.host.disk.StoreContents;
 import org.gavel.protocol.identity.RestoredName;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.wire.ClusterListing;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -147,16 +148,16 @@ final class DamagedEvent {
         }
         List<String> sentences = new ArrayList<>();
         if (!stored.isRingWhole()) {
-            sentences.add("Gavel can read " + count(stored.sales(), "sale", "sales") + " and "
-                    + count(stored.ledgerEntries(), "entry", "entries")
+            sentences.add("Gavel can read " + Plurals.count(stored.sales(), "sale") + " and "
+                    + Plurals.count(stored.ledgerEntries(), "entry", "entries")
                     + " of the ledger. Later guests, payments, photos and results of finished sales may be lost.");
         }
         for (StoredEvent.DamagedSale sale : stored.damagedSales()) {
             sentences.add("The sale '" + sale.title() + "' "
                     + sale.readable()
-                            .map(state ->
-                                    "can be read with " + count(state.standing().bids(), "bid", "bids")
-                                            + "; later bids and changes may be lost.")
+                            .map(state -> "can be read with "
+                                    + Plurals.count(state.standing().bids(), "bid")
+                                    + "; later bids and changes may be lost.")
                             .orElse("is lost, with its lots and bids."));
         }
         if (stored.isRingWhole()) {
@@ -172,10 +173,6 @@ final class DamagedEvent {
                     + " has lost its end or is an older copy, so the latest changes may be lost.");
         }
         return String.join(" ", sentences);
-    }
-
-    private static String count(long number, String one, String many) {
-        return number + " " + (number == 1 ? one : many);
     }
 
     void requireSomethingReadable() {

@@ -13,6 +13,7 @@ import org.gavel.node.client.event.PhotoCopies;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.protocol.identity.RestoredName;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.web.Computer;
 
 /** Describes an event's state to an organiser. The sentences name computers, and never nodes. */
@@ -231,6 +232,6 @@ public final class EventSentences {
     private static String progress(PhotoCopies photos) {
         return photos.isComplete()
                 ? "the event is being copied"
-                : photos.copied() + " of " + photos.total() + (photos.total() == 1 ? " photo" : " photos") + " copied";
+                : photos.copied() + " of " + Plurals.count(photos.total(), "photo") + " copied";
     }
 }

@@ -15,6 +15,7 @@ import org.gavel.protocol.client.NoClusterException;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.web.Computer;
 
 /**
@@ -137,8 +138,8 @@ public final class Removals {
                             sale -> paragraphs.add(
                                     "'" + sale.title()
                                             + "' cannot continue, because no computer that is on has a copy of it. Its bids are lost."));
-            paragraphs.add("The history of guests, charges and payments has " + kept.ledgerEntries()
-                    + (kept.ledgerEntries() == 1 ? " entry." : " entries.")
+            paragraphs.add("The history of guests, charges and payments has "
+                    + Plurals.count(kept.ledgerEntries(), "entry", "entries") + "."
                     + " Check the latest payments in the checkout's history, and enter again any that are missing.");
         });
         return paragraphs.stream().map(text -> "\n\n" + PlainText.line(text)).collect(Collectors.joining());

@@ -3,6 +3,7 @@ package org.gavel.node.event;
 import java.nio.file.Path;
 import java.util.List;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * Describes a backup that has been saved.
@@ -23,6 +24,6 @@ public record SavedBackup(Path file, int pictures, int missingPictures, List<Str
     }
 
     private static String photos(int count) {
-        return count + (count == 1 ? " photo" : " photos");
+        return Plurals.count(count, "photo");
     }
 }

@@ -11,6 +11,7 @@ import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * Produces a node's status lines for the terminal, one for each change. A state that does not last from one poll to the
@@ -106,8 +107,7 @@ final class NodeStatusPrinter {
             return members - now.missing().size() + " of " + members + " members reachable; waiting for "
                     + NodeSummary.joinNames(now.missing());
         }
-        return members
-                + (members == 1 ? " member" : " members")
+        return Plurals.count(members, "member")
                 + (now.foundersMissing() == 0 ? "" : "; " + now.foundersMissing() + " more needed to form the cluster");
     }
 

@@ -3,6 +3,7 @@ package org.gavel.protocol.auction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
+import org.gavel.protocol.text.Plurals;
 
 /** Words the lines of a history in English, for the staff's screens, the terminal and exports. */
 public final class HistoryWords {
@@ -19,7 +20,7 @@ public final class HistoryWords {
             case REFUSED_BID -> "bid refused";
             case REFUSED_MAXIMUM -> "maximum refused";
             case UNDO -> "undo";
-            case REMOVAL -> line.count() + (line.count() == 1 ? " bid removed" : " bids removed");
+            case REMOVAL -> Plurals.count(line.count(), "bid") + " removed";
             case WITHDRAWN -> "withdrawn";
             case RESTORED -> "restored";
             case REOFFERED -> "offered again";

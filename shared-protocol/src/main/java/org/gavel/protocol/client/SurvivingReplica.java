@@ -2,6 +2,7 @@ package org.gavel.protocol.client;
 
 import java.util.Optional;
 import org.gavel.protocol.text.Money;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * The best replica that is left of an auction or a sale without a quorum.
@@ -25,7 +26,7 @@ public record SurvivingReplica(
 
     /** Returns a sentence that says what the replica has, and what is lost if the auction continues from it. */
     public String describe() {
-        String has = bids == 0 ? "no bids" : bids == 1 ? "1 bid" : bids + " bids";
+        String has = bids == 0 ? "no bids" : Plurals.count(bids, "bid");
         return "The surviving copy of '" + title + "' has " + has
                 + lastBid.map(bid -> "; the last is " + describe(bid)).orElse("")
                 + ". Any bid that it lacks is lost, even an accepted one, and must be placed again.";

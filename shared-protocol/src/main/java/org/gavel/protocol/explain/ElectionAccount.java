@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.wire.Succession;
 import org.gavel.protocol.wire.Succession.Phases;
 
@@ -160,7 +161,7 @@ public record ElectionAccount(
             return "";
         }
         if (lost > 0) {
-            return " " + lost + (lost == 1 ? " committed entry lost." : " committed entries lost.");
+            return " " + Plurals.count(lost, "committed entry", "committed entries") + " lost.";
         }
         return forgotten ? " Any bids stored only on the removed machines are lost." : " No bids lost.";
     }

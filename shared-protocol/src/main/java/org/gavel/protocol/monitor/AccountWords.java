@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.text.Plurals;
 
 /** Puts a {@link GroupAccount} into sentences, so that all screens say the same. */
 public final class AccountWords {
@@ -34,9 +35,8 @@ public final class AccountWords {
         int present = account.present().size();
         return state + ": " + (present == 0 ? "none" : "only " + present) + " of "
                 + (account.isOfRing() && paused ? "the ring's " : "its ")
-                + account.voters().size()
-                + (account.voters().size() == 1 ? " vote" : " votes") + (present > 1 ? " are" : " is")
-                + " in reach, and " + account.needed() + (account.needed() == 1 ? " is" : " are") + " needed.";
+                + Plurals.count(account.voters().size(), "vote") + (present > 1 ? " are" : " is")
+                + " in reach, and " + Plurals.count(account.needed(), "is", "are") + " needed.";
     }
 
     /** Returns the remedy for a lab, or an empty string. */

@@ -2,6 +2,7 @@ package org.gavel.protocol.wire;
 
 import java.util.Optional;
 import org.gavel.protocol.text.Names;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * What a cluster tells anybody who asks, even without its name or passphrase.
@@ -32,10 +33,6 @@ public record ClusterListing(String name, int nodes, int machines, boolean secur
 
     /** Describes the size, as in "6 nodes on 3 machines". */
     public String size() {
-        return count(nodes, "node") + (machines > 1 ? " on " + count(machines, "machine") : "");
-    }
-
-    private static String count(int number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
+        return Plurals.count(nodes, "node") + (machines > 1 ? " on " + Plurals.count(machines, "machine") : "");
     }
 }

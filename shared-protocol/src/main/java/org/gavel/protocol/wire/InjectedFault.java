@@ -3,6 +3,7 @@ package org.gavel.protocol.wire;
 import java.util.List;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * A fault that a user causes on purpose, as it concerns one node.
@@ -70,7 +71,7 @@ public record InjectedFault(Kind kind, long forMs, List<Uid> peers, int percent,
 
     /** Describes the fault as the predicate of a sentence about the node, without its duration. */
     public String phrase() {
-        String others = peers.size() + (peers.size() == 1 ? " node" : " nodes");
+        String others = Plurals.count(peers.size(), "node");
         return switch (kind) {
             case KILL -> "is killed";
             case KEEP_DOWN -> "is killed and kept down";

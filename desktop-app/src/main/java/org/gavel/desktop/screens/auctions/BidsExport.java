@@ -24,6 +24,7 @@ import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.HistoryWords;
 import org.gavel.protocol.client.RoomPaddles;
+import org.gavel.protocol.text.Plurals;
 
 /** Exports the histories of all auctions on the board to a CSV file, and reports what is missing. */
 final class BidsExport {
@@ -92,15 +93,11 @@ final class BidsExport {
         int bids = auctions.stream().mapToInt(auction -> auction.bids().size()).sum();
         long incomplete =
                 auctions.stream().filter(auction -> !auction.gaps().isEmpty()).count();
-        String all = counted(bids, "bid") + " from " + counted(auctions.size(), "auction") + ": " + file;
+        String all = Plurals.count(bids, "bid") + " from " + Plurals.count(auctions.size(), "auction") + ": " + file;
         return incomplete == 0
                 ? Notice.of("Bids exported", all)
                 : Notice.warning(
                         "Some bids were not exported",
-                        all + ". The file says what is missing from " + counted(incomplete, "auction") + ".");
-    }
-
-    private static String counted(long count, String noun) {
-        return count + " " + noun + (count == 1 ? "" : "s");
+                        all + ". The file says what is missing from " + Plurals.count(incomplete, "auction") + ".");
     }
 }

@@ -27,6 +27,7 @@ import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.text.Plurals;
 
 /** One sale of an event, with its state, one amount and its next step. Its title opens its lots. */
 final class EventSaleRow extends HBox {
@@ -94,7 +95,7 @@ final class EventSaleRow extends HBox {
 
     private static String progress(SaleInfo sale) {
         List<LotInfo> lots = sale.lots();
-        String all = lots.size() + (lots.size() == 1 ? " lot" : " lots");
+        String all = Plurals.count(lots.size(), "lot");
         if (lots.isEmpty()) {
             return sale.phase() == SalePhase.FINISHED ? "no lots" : "no lots yet";
         }

@@ -16,6 +16,7 @@ import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * Holds one page of the available items and the user's choice among them. The manager does the searching, so the size
@@ -282,7 +283,7 @@ final class ItemSearchModel {
             return "";
         }
         if (!hasPrevious() && !hasNext()) {
-            return rows.size() + (rows.size() == 1 ? " item" : " items");
+            return Plurals.count(rows.size(), "item");
         }
         int last = shown.skipped() + page.items().size();
         return "Items " + (shown.skipped() + 1) + "–" + last + (hasNext() ? "" : " of " + last);

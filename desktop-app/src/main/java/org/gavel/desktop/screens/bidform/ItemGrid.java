@@ -15,6 +15,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.protocol.text.Plurals;
 
 /** Item cards in sections. The grid is one tab stop, and the arrow keys move the selection. */
 public final class ItemGrid extends ScrollPane {
@@ -110,8 +111,9 @@ public final class ItemGrid extends ScrollPane {
         }
         long won = items.stream().filter(item -> item.badge() == Badge.WON).count();
         boolean timed = items.size() > 1 && items.get(0).clock().leftMs() >= 0;
-        box.summary.setText(items.size() + " " + noun + (items.size() == 1 ? "" : "s")
-                + (timed ? ", ending soonest first" : "") + (won > 0 ? ", you won " + won : ""));
+        box.summary.setText(Plurals.count(items.size(), noun)
+                + (timed ? ", ending soonest first" : "")
+                + (won > 0 ? ", you won " + won : ""));
         Visibility.show(!items.isEmpty(), box);
     }
 

@@ -8,6 +8,7 @@ import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.BillItem;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * The words of one guest's bills.
@@ -59,7 +60,7 @@ record BillView(String guest, StyledText collection, List<Line> lines, List<Bala
             return lots.isEmpty() ? StyledText.NONE : StyledText.good("Collected");
         }
         return left.size() == lots.size()
-                ? StyledText.plain(left.size() + (left.size() == 1 ? " lot" : " lots") + " to collect")
+                ? StyledText.plain(Plurals.count(left.size(), "lot") + " to collect")
                 : StyledText.warning("Still to collect: lot " + left.get(0)
                         + (left.size() == 1 ? "" : " and " + (left.size() - 1) + " more"));
     }

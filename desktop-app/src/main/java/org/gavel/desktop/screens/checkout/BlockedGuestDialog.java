@@ -16,6 +16,7 @@ import org.gavel.node.client.StandingBids;
 import org.gavel.protocol.client.RoomPaddles;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.Plurals;
 
 /** Offers to remove a blocked guest's bids on unsold lots, and lists what must be corrected instead. */
 final class BlockedGuestDialog {
@@ -72,8 +73,8 @@ final class BlockedGuestDialog {
                     "You can remove all of the guest's bids on unsold lots. Other guests' own bids stand, and their"
                             + " maxima are worked out again. This cannot be undone.");
             remove.setText("Remove "
-                    + SaleRemoval.counted(
-                            removals.stream().mapToInt(SaleRemoval::bids).sum()));
+                    + Plurals.count(
+                            removals.stream().mapToInt(SaleRemoval::bids).sum(), "bid"));
             remove.setDisable(false);
         } else if (all.stream().allMatch(sale -> sale.trouble().isEmpty())) {
             add(sales, "The guest has no bids on lots that can still be sold.");

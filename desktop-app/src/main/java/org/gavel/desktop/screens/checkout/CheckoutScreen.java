@@ -41,6 +41,7 @@ import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.text.Digits;
+import org.gavel.protocol.text.Plurals;
 
 /** Shows one guest's bill beside the list of unpaid guests, and takes the cashier's keys. */
 public final class CheckoutScreen implements Screen {
@@ -365,7 +366,7 @@ public final class CheckoutScreen implements Screen {
         toAuctions.setText(desk.event().isPresent() ? "Go to Sales" : "Go to the auctions");
         Visibility.show(!source.trouble().isEmpty(), trouble);
         int warningCount = model.warnings().size();
-        warnings.setText(warningCount + (warningCount == 1 ? " warning" : " warnings"));
+        warnings.setText(Plurals.count(warningCount, "warning"));
         Visibility.show(warningCount > 0, warnings);
         totals.setDisable(!source.isLoaded());
         history.setDisable(!source.isLoaded());

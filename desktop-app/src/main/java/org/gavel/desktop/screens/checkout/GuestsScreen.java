@@ -19,6 +19,7 @@ import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.SearchPrompt;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.web.WebDirectory;
 
 /** Lists an event's guests, and changes them with the checkout's model and dialogs. */
@@ -137,7 +138,7 @@ public final class GuestsScreen implements Screen {
         boolean closed = directory.event().isCheckInClosed();
         checkIn.setText(closed ? "Open check-in" : "Close check-in");
         int guests = source.ledger().guests().size();
-        String counted = guests + (guests == 1 ? " guest" : " guests") + (closed ? "; check-in is closed" : "");
+        String counted = Plurals.count(guests, "guest") + (closed ? "; check-in is closed" : "");
         count.setText(source.isLoaded() ? counted : "Loading…");
         placeholder.setText(
                 !source.isLoaded() || guests == 0 && source.ledger().isIncomplete()

@@ -18,6 +18,7 @@ import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.text.Plurals;
 
 /** Keeps the list of unpaid guests and the event's totals, by counting again only the guests whose bills change. */
 final class OpenBalances {
@@ -83,7 +84,7 @@ final class OpenBalances {
             addLine(lines, "To refund", refunds);
         }
         takings.forEach((method, total) -> addLine(lines, "Taken (" + method.word() + ")", total));
-        String heading = unpaidGuests + (unpaidGuests == 1 ? " guest has" : " guests have") + " not paid";
+        String heading = Plurals.count(unpaidGuests, "guest has", "guests have") + " not paid";
         String settled = counted.isIncomplete() ? "The bills may be incomplete" : "No bill is unpaid";
         return new Summary(unpaidGuests == 0 ? settled : heading, String.join("\n", lines), List.copyOf(rows.values()));
     }

@@ -17,6 +17,7 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * What removing a guest's bids would do to one sale.
@@ -69,8 +70,9 @@ record SaleRemoval(String title, SaleInfo sale, int paddle, RemovalPreview previ
     /** Describes the effect on each unsold lot. */
     List<String> changes(Map<Integer, String> guests) {
         return preview.changes().stream()
-                .map(change -> name(change.lot()) + ": " + counted(change.bids()) + " to remove. High bid now: "
-                        + bid(change.before(), guests) + ". Afterwards: " + bid(change.after(), guests) + ".")
+                .map(change ->
+                        name(change.lot()) + ": " + Plurals.count(change.bids(), "bid") + " to remove. High bid now: "
+                                + bid(change.before(), guests) + ". Afterwards: " + bid(change.after(), guests) + ".")
                 .toList();
     }
 
@@ -92,10 +94,6 @@ record SaleRemoval(String title, SaleInfo sale, int paddle, RemovalPreview previ
         return lot.paddle() == paddle
                 ? "the guest has won it. In the sale's Results, sell it to the runner-up or void it."
                 : "it is sold, and the guest's bids may have raised the price. Correct that in the sale's Results.";
-    }
-
-    static String counted(int bids) {
-        return bids + (bids == 1 ? " bid" : " bids");
     }
 
     private String bid(PlacedBid bid, Map<Integer, String> guests) {

@@ -11,11 +11,6 @@ final class ClusterPhrases {
 
     private ClusterPhrases() {}
 
-    /** Returns a text such as "1 node" or "3 nodes". */
-    static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
-    }
-
     /** Returns a text such as "amber, delta and fjord". A long list ends with the number of omitted names. */
     static String list(List<String> names) {
         if (names.size() > NAMES_MAX) {

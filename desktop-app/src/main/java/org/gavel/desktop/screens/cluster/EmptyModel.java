@@ -4,6 +4,7 @@ import java.util.List;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.web.Computer;
 
 /**
@@ -29,7 +30,7 @@ record EmptyModel(FeedMode mode, int starting, FeedSettings settings, List<Strin
             case LIVE ->
                 isSearching()
                         ? "No cluster named “" + settings.cluster() + "” was found"
-                        : "Starting " + ClusterPhrases.count(starting, "node") + " on this computer";
+                        : "Starting " + Plurals.count(starting, "node") + " on this computer";
         };
     }
 

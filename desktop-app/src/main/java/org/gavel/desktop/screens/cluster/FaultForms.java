@@ -19,6 +19,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.NumberField;
 import org.gavel.protocol.client.faults.FaultPlans;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.wire.InjectedFault;
 
 /** The forms for faults of a machine or of the network. They offer the nodes that responded when they opened. */
@@ -75,7 +76,7 @@ final class FaultForms {
                     own(machine).stream().filter(node -> node.role().leads()).toList();
             choice.getItems()
                     .add("Machine " + machine.tag() + ": "
-                            + ClusterPhrases.count(own(machine).size(), "node")
+                            + Plurals.count(own(machine).size(), "node")
                             + (leaders.isEmpty() ? "" : ", with the " + roles(leaders)));
             if (choice.getValue() == null || uids(own(machine)).contains(suggested)) {
                 choice.getSelectionModel().selectLast();

@@ -13,6 +13,7 @@ import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * The view model of the first-minute guide. A step is ticked by what the cluster reports, never by a click, so it makes
@@ -134,9 +135,7 @@ final class GuideModel {
                     Task.START,
                     State.DONE,
                     running.title()
-                            + (waits
-                                    ? " has too few votes in reach"
-                                    : " runs on " + ClusterPhrases.count(nodes, "node")));
+                            + (waits ? " has too few votes in reach" : " runs on " + Plurals.count(nodes, "node")));
         }
         if (bid && failover != null) {
             return new Step(Task.START, State.DONE, "The auction is over");
@@ -149,7 +148,7 @@ final class GuideModel {
         }
         int missing = view.market().missingFounders(view.alive());
         if (missing > 0) {
-            return new Step(Task.START, State.WAITING, "Waiting for " + ClusterPhrases.count(missing, "more node"));
+            return new Step(Task.START, State.WAITING, "Waiting for " + Plurals.count(missing, "more node"));
         }
         long idle = living(view, Role.IDLE);
         return idle < IDLE_NODES_NEEDED

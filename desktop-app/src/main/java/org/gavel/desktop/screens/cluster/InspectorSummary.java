@@ -13,6 +13,7 @@ import org.gavel.desktop.screens.ring.NodeWords;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.wire.InjectedFault;
 
 /** The view model of the inspector's summary: the status, a few rows, and one phrase for each section. */
@@ -144,7 +145,7 @@ record InspectorSummary(NodeView node, ClusterView view) {
             case ELECTION ->
                 node.electing() ? "In progress" : "Epoch " + (auction == null ? status.epoch() : auction.epoch());
             case REPLICATION -> replication();
-            case HEARTBEAT -> suspects == 0 ? "Suspects no peer" : "Suspects " + ClusterPhrases.count(suspects, "peer");
+            case HEARTBEAT -> suspects == 0 ? "Suspects no peer" : "Suspects " + Plurals.count(suspects, "peer");
             case MULTICAST -> auction == null ? "Not in an auction" : "Delivered up to " + auction.commitIndex();
             case RING -> status.view() == null || status.view().isEmpty() ? "No view" : "View " + status.view();
             case DISCOVERY -> ClusterPhrases.capitalised(status.phase());
@@ -167,6 +168,6 @@ record InspectorSummary(NodeView node, ClusterView view) {
         long current = report.holders().stream()
                 .filter(holder -> holder.up() && holder.heldIndex() >= 0 && holder.lag() == 0)
                 .count();
-        return current + " of " + ClusterPhrases.count(report.holders().size(), "peer") + " up to date";
+        return current + " of " + Plurals.count(report.holders().size(), "peer") + " up to date";
     }
 }

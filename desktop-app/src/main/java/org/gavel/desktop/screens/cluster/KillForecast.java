@@ -8,6 +8,7 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.monitor.GroupMember;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * Says what the cluster will do once a node is killed. The rules for candidates are those of section 6 of
@@ -113,7 +114,7 @@ final class KillForecast {
 
     private String follower() {
         if (group.size() < 2 || losesQuorum()) {
-            return "The auction is left with " + ClusterPhrases.count(group.size(), "node")
+            return "The auction is left with " + Plurals.count(group.size(), "node")
                     + ". Bids need a majority of its"
                     + " replicas, so it may stay paused until a stopped node returns with its data.";
         }

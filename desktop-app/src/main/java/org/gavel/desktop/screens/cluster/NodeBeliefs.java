@@ -17,6 +17,7 @@ import org.gavel.protocol.monitor.GroupReport;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.Replicas;
 import org.gavel.protocol.monitor.StatusReports;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * What one node believes by its own report, beside what the leaders that have a quorum report.
@@ -111,7 +112,7 @@ record NodeBeliefs(String name, String source, List<Line> lines, boolean differs
         }
         return status.details() == null || status.details().ringSize() == 0
                 ? ""
-                : ClusterPhrases.count(status.details().ringSize(), "node");
+                : Plurals.count(status.details().ringSize(), "node");
     }
 
     private static String unreachable(NodeStatus status, ClusterView view) {

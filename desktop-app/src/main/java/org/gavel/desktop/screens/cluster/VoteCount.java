@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.cluster;
 import java.util.Locale;
 import org.gavel.protocol.monitor.AccountWords;
 import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * Puts a group's tally into words, for its tab and for the head of the panel.
@@ -31,9 +32,9 @@ record VoteCount(String brief, String headline, String detail, Tone tone) {
         int present = account.present().size();
         int voters = account.voters().size();
         String brief = present + "/" + voters;
-        String share = present + " of " + ClusterPhrases.count(voters, "voter");
+        String share = present + " of " + Plurals.count(voters, "voter");
         String headline = share + (present == 1 ? " responds" : " respond");
-        String needed = account.needed() + (account.needed() == 1 ? " is needed" : " are needed");
+        String needed = Plurals.count(account.needed(), "is needed", "are needed");
         String margin =
                 needed + ", so " + (account.margin() == 0 ? "no other" : account.margin() + " more") + " may fail.";
         String work = account.isOfRing() ? "commits changes" : "takes bids";

@@ -26,6 +26,7 @@ import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.monitor.GroupMember;
 import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.protocol.monitor.NodeStatus.LogStatus;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * What the panel "Votes and logs" says about one group.
@@ -327,7 +328,7 @@ record VotesModel(
         if (!account.isCounted()) {
             return "These nodes do not report which of them vote.";
         }
-        String quorum = ClusterPhrases.count(account.needed(), "voter");
+        String quorum = Plurals.count(account.needed(), "voter");
         return switch (account.state()) {
             case SERVING ->
                 (account.isOfRing() ? "A change is committed once " : "A bid is accepted once ")

@@ -27,6 +27,7 @@ import org.gavel.node.event.LocalChecks;
 import org.gavel.protocol.client.Erasure;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.web.Computer;
 
 /** Asks before the guests' names are erased or an event is deleted, and offers to save the results first. */
@@ -73,7 +74,7 @@ public final class EndingDialogs {
             controls.getChildren()
                     .add(
                             0,
-                            warning((open == 1 ? "1 bill is" : open + " bills are")
+                            warning(Plurals.count(open, "bill is", "bills are")
                                     + " not settled. Afterwards, only the paddle tells you whose."));
         }
         confirm(

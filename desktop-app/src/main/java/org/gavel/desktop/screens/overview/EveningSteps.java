@@ -12,6 +12,7 @@ import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.event.EventSentences;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.Pseudonyms;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.EventProfile;
 
@@ -65,7 +66,7 @@ final class EveningSteps {
                 : new ReadyStep(
                         Kind.SELLING,
                         false,
-                        state + "; " + ReadyStep.count(ready, "sale") + " still to start",
+                        state + "; " + Plurals.count(ready, "sale") + " still to start",
                         "Start bidding…");
     }
 
@@ -74,12 +75,12 @@ final class EveningSteps {
         int refunds = ledger.refundsDue().size();
         String detail;
         if (ledger.isIncomplete()) {
-            detail = (unpaid > 0 ? ReadyStep.count(unpaid, "unpaid bill") + ", and the" : "The")
+            detail = (unpaid > 0 ? Plurals.count(unpaid, "unpaid bill") + ", and the" : "The")
                     + " bills may be incomplete";
         } else if (unpaid + refunds > 0) {
-            detail = (unpaid > 0 ? ReadyStep.count(unpaid, "unpaid bill") : "")
+            detail = (unpaid > 0 ? Plurals.count(unpaid, "unpaid bill") : "")
                     + (unpaid > 0 && refunds > 0 ? ", " : "")
-                    + (refunds > 0 ? ReadyStep.count(refunds, "refund") + " due" : "");
+                    + (refunds > 0 ? Plurals.count(refunds, "refund") + " due" : "");
         } else {
             detail = over ? "No bill is unpaid" : "No bill is unpaid so far";
         }

@@ -29,6 +29,7 @@ import org.gavel.node.catalogue.pictures.PictureFolder;
 import org.gavel.node.client.event.ComputerState;
 import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.event.EventSentences;
+import org.gavel.protocol.text.Plurals;
 
 /** Does what the Overview's buttons and the files dropped on it ask for. */
 final class OverviewActions {
@@ -130,7 +131,7 @@ final class OverviewActions {
         } else {
             Choices choices = new Choices("photos-sale", "Which sale are the photos for?");
             open.forEach(sale ->
-                    choices.add(sale.title(), ReadyStep.count(sale.lots().size(), "lot"), () -> then.accept(sale)));
+                    choices.add(sale.title(), Plurals.count(sale.lots().size(), "lot"), () -> then.accept(sale)));
             choices.show();
         }
     }

@@ -7,6 +7,7 @@ import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.Protection;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.WebDirectory;
 
@@ -87,7 +88,7 @@ record ReadyStep(Kind kind, boolean done, String detail, String button) {
     private static ReadyStep lots(List<SaleSummary> sales, WebDirectory directory) {
         int lots = sales.stream().mapToInt(sale -> sale.lots().size()).sum();
         if (sales.stream().anyMatch(sale -> sale.details().isEmpty())) {
-            return new ReadyStep(Kind.LOTS, true, count(sales.size(), "sale"), "");
+            return new ReadyStep(Kind.LOTS, true, Plurals.count(sales.size(), "sale"), "");
         } else if (lots == 0) {
             return sales.isEmpty()
                     ? new ReadyStep(Kind.LOTS, false, "Type them in, or drop your spreadsheet here", "Add a sale…")
@@ -100,7 +101,7 @@ record ReadyStep(Kind kind, boolean done, String detail, String button) {
         return new ReadyStep(
                 Kind.LOTS,
                 true,
-                count(lots, "lot") + ", " + detail,
+                Plurals.count(lots, "lot") + ", " + detail,
                 BiddingState.of(sales) == BiddingState.ENDED ? "" : "Add photos…");
     }
 
@@ -137,11 +138,7 @@ record ReadyStep(Kind kind, boolean done, String detail, String button) {
                     };
             return new ReadyStep(Kind.BIDDING, begun, begun ? state : "Nobody can bid until you start a sale", "");
         }
-        String detail = begun ? count(ready.size(), "sale") + " still to start" : "Opens a sale to your guests";
+        String detail = begun ? Plurals.count(ready.size(), "sale") + " still to start" : "Opens a sale to your guests";
         return new ReadyStep(Kind.BIDDING, begun, detail, "Start bidding…");
-    }
-
-    static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
     }
 }

@@ -25,6 +25,7 @@ import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.text.Plurals;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -102,7 +103,7 @@ final class SalesCard extends VBox {
 
     private Line line(SaleSummary sale) {
         String detail = sale.details()
-                .map(info -> ReadyStep.count(info.lots().size(), "lot") + " · "
+                .map(info -> Plurals.count(info.lots().size(), "lot") + " · "
                         + switch (info.saleWay()) {
                             case SILENT -> "Silent: bids by phone";
                             case LIVE -> "Live: called from the stage";

@@ -12,6 +12,7 @@ import org.gavel.desktop.screens.power.PowerReport.Stage;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.text.Plurals;
 
 /** Follows a power cut from the moment at which the nodes stop to its result. It knows no control. */
 final class PowerCutModel {
@@ -76,7 +77,7 @@ final class PowerCutModel {
         int off = power.count(NodePower.OFF);
         String headline = view.alive() == 0 && off > 1
                 ? "All " + off + " nodes stopped at once."
-                : off + (off == 1 ? " node is" : " nodes are") + " still stopped.";
+                : Plurals.count(off, "node is", "nodes are") + " still stopped.";
         String detail = cut.auctions() == 0
                 ? "Their memory is gone. Only what they wrote to disk is left."
                 : "Only what they wrote to disk is left. An auction’s clock is paused while nobody can bid.";

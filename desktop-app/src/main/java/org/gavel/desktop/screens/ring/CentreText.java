@@ -7,6 +7,7 @@ import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.ui.BoardLine;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * The lines in the middle of the ring. Each may be empty.
@@ -50,14 +51,14 @@ record CentreText(String title, String price, String clock, boolean paused, Stri
                         .orElse(group.notice());
         String election = scene.isShown() ? scene.headline() : group.electing() ? "Electing an auctioneer" : "";
         int others = view.groups().size() - 1;
-        String more = others == 0 ? "" : "and " + others + (others == 1 ? " more auction" : " more auctions");
+        String more = others == 0 ? "" : "and " + Plurals.count(others, "more auction");
         String price = line.price().equals("–") ? "" : line.price();
         // While a past election is played, the running clock would contradict it.
         String clock = scene.past() || group.electing() && !line.paused() ? "" : clock(line);
         if (scene.isShown() || trouble.isEmpty() && !election.isEmpty()) {
             return new CentreText(line.title(), price, clock, line.paused(), election, ELECTING, more);
         }
-        String served = "1 auctioneer, " + group.followers() + (group.followers() == 1 ? " follower" : " followers");
+        String served = "1 auctioneer, " + Plurals.count(group.followers(), "follower");
         return trouble.isEmpty()
                 ? new CentreText(line.title(), price, clock, line.paused(), served, PLAIN, more)
                 : new CentreText(line.title(), price, clock, line.paused(), trouble, PAUSED, more);

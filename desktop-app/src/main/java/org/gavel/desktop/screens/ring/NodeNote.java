@@ -14,6 +14,7 @@ import org.gavel.desktop.model.Spares;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.protocol.monitor.GroupReport;
 import org.gavel.protocol.monitor.StatusReports;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * The words below a node's name.
@@ -34,7 +35,7 @@ record NodeNote(String state, String detail) {
     }
 
     static NodeNote missed(int count) {
-        return new NodeNote(count + (count == 1 ? " heartbeat missed" : " heartbeats missed"), "");
+        return new NodeNote(Plurals.count(count, "heartbeat") + " missed", "");
     }
 
     /**

@@ -29,6 +29,7 @@ import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.Plurals;
 
 /** The dialogs of the clerk's occasional commands, which the sale's menu offers. */
 final class ClerkDialogs {
@@ -44,7 +45,7 @@ final class ClerkDialogs {
 
     void closeAll() {
         long open = sale.get().rows().stream().filter(row -> row.lot().isOpen()).count();
-        String text = (open == 1 ? "1 lot is" : open + " lots are")
+        String text = Plurals.count(open, "lot is", "lots are")
                 + " open. A lot is sold to its high bidder, or passed if it has no bid or misses its reserve."
                 + (sale.get().info().saleWay() == SaleWay.SILENT ? " This ends the sale." : "");
         Dialogs.confirm(

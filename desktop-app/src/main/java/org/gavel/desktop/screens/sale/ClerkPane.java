@@ -43,6 +43,7 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * The clerk's view: the current lot, the asking price and one input line for all commands.
@@ -360,7 +361,7 @@ final class ClerkPane extends HBox implements SaleTab {
         }
         return sale.currentLot() != null
                 ? "This is the last lot."
-                : open == 1 ? "1 lot is open." : open + " lots are open.";
+                : Plurals.count(open, "lot is", "lots are") + " open.";
     }
 
     private String whyNoClerk() {

@@ -22,6 +22,7 @@ import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.text.Categories;
+import org.gavel.protocol.text.Plurals;
 
 /** Turns a sale's lots into what the cards, the table and the detail panel show. */
 final class LotViews {
@@ -234,6 +235,6 @@ final class LotViews {
                     ? ""
                     : !sale.isKnown() && item.price().bids() > 0 ? "Loading participants…" : "No participants yet";
         }
-        return names.size() + (names.size() == 1 ? " participant: " : " participants: ") + String.join(", ", names);
+        return Plurals.count(names.size(), "participant") + ": " + String.join(", ", names);
     }
 }

@@ -35,6 +35,7 @@ import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * The state of one sale and of the user's bids in it. A single auction is a sale of one lot. It uses no controls and is
@@ -696,7 +697,7 @@ public final class SaleModel {
         long sold = info.lots().stream()
                 .filter(lot -> lot.isSold() || lot.soldCents() > 0)
                 .count();
-        return sold + " of " + info.lots().size() + (info.lots().size() == 1 ? " lot" : " lots") + " sold"
+        return sold + " of " + Plurals.count(info.lots().size(), "lot") + " sold"
                 + (sold == 0 ? "" : " for " + money().format(soldCents()) + " at the hammer");
     }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import org.gavel.desktop.feed.FoundCluster;
 import org.gavel.protocol.identity.RestoredName;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.wire.ClusterListing;
 
 /** The clusters that the start screen lists. New ones come last, so that no row moves under the pointer. */
@@ -44,7 +45,7 @@ final class FoundClusters {
                 : cluster.isEvent()
                         ? "You need its five words to join"
                         : cluster.secured() ? "You need its passphrase to join" : "Open to anyone";
-        String computers = cluster.machines() + (cluster.machines() == 1 ? " computer" : " computers");
+        String computers = Plurals.count(cluster.machines(), "computer");
         return (cluster.isEvent() ? eventKind(cluster.name()) + " · " + computers : "Cluster · " + cluster.size())
                 + " · " + access;
     }

@@ -28,6 +28,7 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.wire.InjectedFault;
 
 /** Says what the last step did, and what the group waits for. */
@@ -240,7 +241,7 @@ record StepSentences(PausedInstant instant, Function<String, MoneyFormat> moneyO
     }
 
     private static String voters(GroupAccount group) {
-        return group.needed() + (group.needed() == 1 ? " voter" : " voters");
+        return Plurals.count(group.needed(), "voter");
     }
 
     private Optional<String> uncommitted(GroupAccount group) {

@@ -14,6 +14,7 @@ import org.gavel.desktop.ui.TimeOfDay;
 import org.gavel.protocol.client.GroupState;
 import org.gavel.protocol.monitor.Beliefs;
 import org.gavel.protocol.monitor.GroupAccount;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * What the header and the window's title say about a cluster. A text is empty if there is nothing to say.
@@ -62,7 +63,7 @@ public record Header(
         State state = state(feed, view);
         boolean any = !view.nodes().isEmpty();
         int machines = view.market().machines(view.nodes().size());
-        String nodes = view.responding() + " of " + machines + (machines == 1 ? " node" : " nodes");
+        String nodes = view.responding() + " of " + Plurals.count(machines, "node");
         long dropped = view.eventsDropped();
         return new Header(
                 feed.cluster(),
@@ -71,7 +72,7 @@ public record Header(
                 status(state, view),
                 any ? nodes + " responding" : "",
                 any ? manager(onShow) : new Manager(Agreement.NONE, "", ""),
-                dropped == 0 ? "" : dropped + (dropped == 1 ? " event" : " events") + " dropped");
+                dropped == 0 ? "" : Plurals.count(dropped, "event") + " dropped");
     }
 
     /** Returns the window's title, with the most specific part first because a task bar cuts off the end. */

@@ -17,6 +17,7 @@ import org.gavel.protocol.explain.ElectionMessages;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.wire.ElectionRecord.Discard;
 import org.gavel.protocol.wire.ElectionRecord.Part;
 
@@ -88,8 +89,8 @@ public record Handout(Election election) {
                 lcr.all().isEmpty()
                         ? "No message of LCR is known."
                         : "LCR sent " + lcr.figure() + (lcr.all().size() == 1 ? " message: " : " messages: ")
-                                + count(lcr.count(Kind.TOKEN), "token") + " and "
-                                + count(lcr.count(Kind.ANNOUNCEMENT), "announcement") + ".");
+                                + Plurals.count(lcr.count(Kind.TOKEN), "token") + " and "
+                                + Plurals.count(lcr.count(Kind.ANNOUNCEMENT), "announcement") + ".");
         if (!lcr.isWhole() && !lcr.all().isEmpty()) {
             sentences.add(whyNotWhole());
         }
@@ -116,10 +117,6 @@ public record Handout(Election election) {
                 && account().cause() != Cause.FIRST
                 && account().lost() == 0
                 && !account().forgotten();
-    }
-
-    private static String count(int number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
     }
 
     /** Returns the group's ring at the election, beginning with the winner. */

@@ -17,6 +17,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.text.SaleTitles;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.Json;
@@ -80,7 +81,7 @@ public final class EraseNamesCommand extends ClientCommand {
     private void warn(int bills, String state) {
         if (bills > 0) {
             context.lines()
-                    .err((bills == 1 ? "1 bill is " : bills + " bills are ") + state
+                    .err(Plurals.count(bills, "bill is", "bills are") + " " + state
                             + " (see 'checkout'). Without names, only the paddle identifies the guest.");
         }
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.Plurals;
 
 /** Describes a cluster's catalogue for people. A null status stands for the built-in catalogue. */
 public final class CatalogueLines {
@@ -24,8 +25,7 @@ public final class CatalogueLines {
         }
         int waiting = catalogue.waitingResults();
         if (waiting > 0) {
-            lines.add((waiting == 1 ? "1 result is" : waiting + " results are")
-                    + " waiting to be written to the database");
+            lines.add(Plurals.count(waiting, "result is", "results are") + " waiting to be written to the database");
         }
         catalogue.invalidRows().forEach(row -> lines.add("skipped: " + row));
         long unnamed = catalogue.invalidRowCount() - catalogue.invalidRows().size();

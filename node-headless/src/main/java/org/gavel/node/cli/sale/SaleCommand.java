@@ -21,6 +21,7 @@ import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.text.Money;
+import org.gavel.protocol.text.Plurals;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -106,7 +107,7 @@ public final class SaleCommand extends PersonalCommand {
 
     static String sold(SaleInfo sale) {
         return sale.lots().stream().filter(LotInfo::isSold).count() + " of "
-                + sale.lots().size() + (sale.lots().size() == 1 ? " lot sold" : " lots sold");
+                + Plurals.count(sale.lots().size(), "lot") + " sold";
     }
 
     private static List<String> row(SaleInfo sale, LotInfo lot) {

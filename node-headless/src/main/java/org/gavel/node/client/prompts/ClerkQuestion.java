@@ -19,6 +19,7 @@ import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Names;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * A question that the terminal and the app ask a clerk before they send a command that is probably a slip.
@@ -191,7 +192,7 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
                 || sale.lots().stream().anyMatch(LotInfo::isOpen)) {
             return Optional.empty();
         }
-        String text = (waiting == 1 ? "1 lot is" : waiting + " lots are")
+        String text = Plurals.count(waiting, "lot is", "lots are")
                 + " still waiting, and a sale that has ended cannot continue. End the sale?";
         return Optional.of(new ClerkQuestion(text, "End the sale", end));
     }

@@ -15,6 +15,7 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.Plurals;
 
 /** Tells a clerk what removing a guest's bids, or undoing the last one, would do. */
 public final class RemovalSentences {
@@ -74,8 +75,8 @@ public final class RemovalSentences {
         if (change.bids() == 0 && Objects.equals(change.before(), change.after())) {
             return "Lot " + change.lot() + " stays at " + highBid(change.after(), money) + ".";
         }
-        return "Lot " + change.lot() + " loses " + change.bids() + (change.bids() == 1 ? " bid" : " bids")
-                + ", and goes from " + highBid(change.before(), money) + " to " + highBid(change.after(), money) + ".";
+        return "Lot " + change.lot() + " loses " + Plurals.count(change.bids(), "bid") + ", and goes from "
+                + highBid(change.before(), money) + " to " + highBid(change.after(), money) + ".";
     }
 
     private static String highBid(PlacedBid bid, LongFunction<String> money) {

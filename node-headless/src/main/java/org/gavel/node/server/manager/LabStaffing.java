@@ -14,6 +14,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -140,7 +141,7 @@ final class LabStaffing implements RingStaffing {
                 .directory()
                 .startRefusal(start)
                 .orElse("an auction needs at least " + (1 + followers) + " idle nodes (1 auctioneer and " + followers
-                        + " followers), but " + free + (free == 1 ? " is" : " are")
+                        + " followers), but " + Plurals.count(free, "is", "are")
                         + " free; if nodes are still starting, try again in a moment; otherwise start more nodes"
                         + (isAnyBusy ? ", or wait until an auction is over" : ""));
     }

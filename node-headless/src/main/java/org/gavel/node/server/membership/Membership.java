@@ -15,6 +15,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -216,8 +217,7 @@ public final class Membership {
         int others = discovery.searchers().size() - 1;
         trace(
                 TraceKind.FOUNDING,
-                "no ring responded; bootstraps a new one with " + others
-                        + (others == 1 ? " other node" : " other nodes"));
+                "no ring responded; bootstraps a new one with " + Plurals.count(others, "other node"));
         bootstrap.start();
         timers.set(Timer.BOOTSTRAP, BOOTSTRAP_AFTER_MS * 3);
     }

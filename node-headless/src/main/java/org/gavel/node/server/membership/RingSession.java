@@ -11,6 +11,7 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 
@@ -110,7 +111,7 @@ final class RingSession<S extends RingMachine> implements RingGroup.Listener {
                 TraceKind.VIEW,
                 Links.RING_GROUP,
                 view.inm(),
-                "installed view " + view.id() + " with " + view.size() + (view.size() == 1 ? " member" : " members"));
+                "installed view " + view.id() + " with " + Plurals.count(view.size(), "member"));
         // An earlier process used this view's sequence numbers, which restart with the next view.
         if (!resuming && !context.policy().monitorsAllMembers()) {
             failureNotices.install(view);

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.text.Money;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * Explains an answer that fits no order, by finding the few other answers that it directly contradicts.
@@ -553,9 +554,7 @@ final class Explanation {
     }
 
     private static String counted(Operation o) {
-        return o.answer().bids()
-                + (o.answer().bids() == 1 ? " accepted bid led to " : " accepted bids led to ")
-                + money(o.reachedCents());
+        return Plurals.count(o.answer().bids(), "accepted bid") + " led to " + money(o.reachedCents());
     }
 
     private Conflict number() {

@@ -17,6 +17,7 @@ import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.text.Money;
+import org.gavel.protocol.text.Plurals;
 
 /** Parses the text after 'Do:' in a lesson file, and implements each action. */
 final class LessonActions {
@@ -304,8 +305,7 @@ final class LessonActions {
     }
 
     private static LessonAction addNodes(int count) {
-        return fault(
-                count + (count == 1 ? " new node" : " new nodes") + " started.", cluster -> cluster.startNodes(count));
+        return fault(Plurals.count(count, "new node") + " started.", cluster -> cluster.startNodes(count));
     }
 
     private static LessonAction loseNextBid(String client) {

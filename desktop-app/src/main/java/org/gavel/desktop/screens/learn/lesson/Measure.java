@@ -11,6 +11,7 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * A quantity that a question can ask about. A lesson file never contains the answer, which is measured in the nodes
@@ -153,7 +154,7 @@ public final class Measure {
     }
 
     private static Measured number(long value, String unit) {
-        return new Measured(value, value + " " + unit + (value == 1 ? "" : "s"));
+        return new Measured(value, Plurals.count(value, unit));
     }
 
     /** Measures the time from the last fault until there is a leader again, rounded up to whole seconds. */

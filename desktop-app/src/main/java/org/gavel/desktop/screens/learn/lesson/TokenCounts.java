@@ -12,6 +12,7 @@ import org.gavel.desktop.screens.learn.lesson.Diagram.Tone;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.text.Plurals;
 
 /** Counts the hops of each token, and draws the elections of a lesson side by side. */
 final class TokenCounts {
@@ -25,9 +26,7 @@ final class TokenCounts {
                 .forEach(event -> hops.merge(event.subject(), 1, Integer::sum));
         List<Row> rows = new ArrayList<>();
         hops.forEach((uid, count) -> rows.add(new Row(
-                uid.shortForm(),
-                count + (count == 1 ? " hop" : " hops"),
-                Collections.nCopies(count, new Cell("", Tone.TOKEN)))));
+                uid.shortForm(), Plurals.count(count, "hop"), Collections.nCopies(count, new Cell("", Tone.TOKEN)))));
         int total = hops.values().stream().mapToInt(Integer::intValue).sum();
         elections.add(new Table(name + ": " + total + " messages", rows));
         return new Diagram("Token messages", "Each square is one hop of a token.", List.of(), List.of(), elections);
