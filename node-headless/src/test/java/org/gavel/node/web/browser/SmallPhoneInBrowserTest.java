@@ -18,8 +18,11 @@ class SmallPhoneInBrowserTest extends SharedSale {
             const text = document.createRange();
             text.selectNodeContents(number);
             const [line, ...more] = text.getClientRects();
+            const card = number.closest(".card").getBoundingClientRect();
             const covers = (box) => box.left < line.right && box.top < line.bottom - line.height / 2;
-            return !more.length && line.right <= number.closest(".card").getBoundingClientRect().right
+            const due = document.querySelector("#bill-due strong");
+            const isDueWhole = due.offsetHeight < 1.5 * parseFloat(getComputedStyle(due).lineHeight);
+            return isDueWhole && !more.length && line.right <= card.right
               && !covers(document.querySelector("#bill-due p").getBoundingClientRect());
             """;
 
@@ -29,7 +32,7 @@ class SmallPhoneInBrowserTest extends SharedSale {
     }
 
     @Test
-    void shouldKeepThePaddlesNumberOnOneLineInLargeText() throws Exception {
+    void shouldKeepThePaddlesNumberAndTheAmountWholeInLargeText() throws Exception {
         arriveAtLot("Anna");
         page.tap("Buy now*");
         page.tap("Buy for €500");
@@ -42,7 +45,7 @@ class SmallPhoneInBrowserTest extends SharedSale {
             for (String paddle : List.of("501", "8888")) {
                 Object whole = page.script(PADDLE_IS_WHOLE, paddle);
                 assertThat(whole)
-                        .as("paddle %s is whole at a text size of %d %%", paddle, percent)
+                        .as("paddle %s and the amount are whole at a text size of %d %%", paddle, percent)
                         .isEqualTo(true);
             }
         }
