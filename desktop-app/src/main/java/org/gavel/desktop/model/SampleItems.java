@@ -36,7 +36,9 @@ public final class SampleItems {
 
     /** Returns the format that an auction of this item would have. */
     public static MoneyFormat money(ItemInfo item) {
-        return item.currency() == null || Currencies.areSame(item.currency(), MoneyFormat.ofEvent().currency())
+        return item.currency() == null
+                        || Currencies.areSame(
+                                item.currency(), MoneyFormat.ofEvent().currency())
                 ? money(item.id(), item.title())
                 : new MoneyFormat(item.currency());
     }

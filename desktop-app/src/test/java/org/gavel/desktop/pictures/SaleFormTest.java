@@ -42,7 +42,8 @@ class SaleFormTest {
     @Test
     void shouldLetTheUserChooseTheEncodingOfAList(@TempDir Path folder) throws IOException {
         Charset turkish = Charset.forName("windows-1254");
-        Path list = Files.writeString(folder.resolve("fair.csv"), "Item;Start\nBakır tepsi;40\nGümüş kolye;90\n", turkish);
+        Path list =
+                Files.writeString(folder.resolve("fair.csv"), "Item;Start\nBakır tepsi;40\nGümüş kolye;90\n", turkish);
         try (Studio studio = new Studio(1_200, 780)) {
             fillIn(studio, list);
             assertThat(studio.text("import-details")).contains("Bakýr");

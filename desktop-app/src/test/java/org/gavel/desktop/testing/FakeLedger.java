@@ -99,7 +99,8 @@ public final class FakeLedger {
     }
 
     private Change withCurrency(Change.Charge charge) {
-        TypedAmount typed = new TypedAmount(charge.amount().cents(), charge.amount().currency());
+        TypedAmount typed =
+                new TypedAmount(charge.amount().cents(), charge.amount().currency());
         String currency = ledger().changes().currencyOf(charge.guest(), typed);
         return new Change.Charge(charge.guest(), charge.title(), new Amount(typed.cents(), currency));
     }

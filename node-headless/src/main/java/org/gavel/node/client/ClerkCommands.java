@@ -38,7 +38,8 @@ public final class ClerkCommands {
         return house.say(saleId, command).thenAccept(result -> {
             if (!result.accepted()) {
                 boolean isCurrency = ReasonCode.WRONG_CURRENCY.code().equals(result.reasonCode());
-                throw new RefusedException(isCurrency ? RefusalCode.WRONG_CURRENCY : RefusalCode.OTHER, result.reason());
+                throw new RefusedException(
+                        isCurrency ? RefusalCode.WRONG_CURRENCY : RefusalCode.OTHER, result.reason());
             }
         });
     }

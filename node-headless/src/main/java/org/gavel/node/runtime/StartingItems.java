@@ -64,20 +64,30 @@ final class StartingItems {
     }
 
     private static UUID digest(List<Item> items) {
-        List<Item> sorted = items.stream().sorted(Comparator.comparing(Item::id)).toList();
+        List<Item> sorted =
+                items.stream().sorted(Comparator.comparing(Item::id)).toList();
         return UUID.nameUUIDFromBytes(JsonFields.bytes(Json.object("items", Json.array(sorted, Item::toJson))));
     }
 
     private static Item inCurrency(Item item, String currency) {
-        return new Item(item.id(), item.title(), item.description(), item.startPriceCents(), item.incrementCents(),
-                item.reserveCents(), item.sale(), item.buyNowCents(), currency);
+        return new Item(
+                item.id(),
+                item.title(),
+                item.description(),
+                item.startPriceCents(),
+                item.incrementCents(),
+                item.reserveCents(),
+                item.sale(),
+                item.buyNowCents(),
+                currency);
     }
 
     /** Reads the node's file, or takes the samples if it has none. */
     static StartingItems read(NodeConfig config, Consumer<String> onNotice) {
         NodeConfig.Items source = config.items();
         try {
-            ItemCatalogue catalogue = source.file() == null ? ItemCatalogue.samples() : ItemsFile.read(source.file(), onNotice);
+            ItemCatalogue catalogue =
+                    source.file() == null ? ItemCatalogue.samples() : ItemsFile.read(source.file(), onNotice);
             return new StartingItems(config, catalogue.items(), null, onNotice);
         } catch (LotsFileException e) {
             if (!source.unattended() || config.storage().disabled()) {
@@ -149,7 +159,9 @@ final class StartingItems {
     }
 
     private boolean hasMatched(RingState ring, Store store) {
-        return store.fact(MATCHED).filter(List.of(match(ring, digest), match(ring, digestWithoutCurrency))::contains).isPresent();
+        return store.fact(MATCHED)
+                .filter(List.of(match(ring, digest), match(ring, digestWithoutCurrency))::contains)
+                .isPresent();
     }
 
     private Optional<String> objection(RingState ring, Store store) {

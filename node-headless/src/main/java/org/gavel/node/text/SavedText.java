@@ -108,7 +108,9 @@ public final class SavedText {
         }
     }
 
-    /** Returns the encoding of a text. It is Unicode if the bytes allow that, and Windows-1252 if ICU finds no other. */
+    /**
+     * Returns the encoding of a text. It is Unicode if the bytes allow that, and Windows-1252 if ICU finds no other.
+     */
     public static Charset encodingOf(byte[] text) {
         return Stream.of(new CharsetDetector().setText(text).detectAll())
                 .filter(match -> match.getConfidence() > POSSIBLE)

@@ -236,4 +236,24 @@ class TypedCurrencyTest {
         desk.run("item edit mug --start-price €4");
         desk.run("start mug");
     }
+
+    @Test
+    void shouldNotAddChargesInDifferentCurrenciesInALab() {
+        desk.run("guests 4 Deniz");
+        desk.run("charge 4 €20 Tea");
+
+        assertThat(desk.run(ExitCode.USAGE, "charge 4 $30 Cake")).contains("is not in €");
+    }
+
+    @Test
+    void shouldKeepTwoSpellingsOfAnAskedCurrencyOnOneBill() {
+        desk.run("event set --currency £");
+        desk.run("guests 4 Deniz");
+        desk.run("charge 4 20 Tea --currency TL");
+        desk.run("charge 4 30 Cake --currency ₺");
+        desk.run("charge 4 5 Dates --currency EGP");
+
+        assertThat(desk.run("checkout 4 --json").lines()).hasSize(2);
+        assertThat(desk.run("checkout 4 --json")).contains("\"owedCents\":5000", "\"currency\":\"EGP\"");
+    }
 }

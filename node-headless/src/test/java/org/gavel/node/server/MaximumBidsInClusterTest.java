@@ -169,7 +169,8 @@ class MaximumBidsInClusterTest {
             }
         }
         shown.add(ben.events);
-        shown.add(SecretAmounts.inResult(Outcome.of(cluster.auction(auctionId).fullResult()), Uid.NOBODY).json());
+        shown.add(SecretAmounts.inResult(Outcome.of(cluster.auction(auctionId).fullResult()), Uid.NOBODY)
+                .json());
 
         assertThat(shown.toString())
                 .contains("snapshot", "closed", "bid of 9.00 accepted")

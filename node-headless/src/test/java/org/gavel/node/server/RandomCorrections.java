@@ -229,11 +229,18 @@ final class RandomCorrections {
         if (!before.isSold()) {
             assertThat(after.isSold())
                     .as("a paper bid buys an unsold lot from its reserve and its last price upwards")
-                    .isEqualTo(cents >= Math.max(termsOf(before).prices().reserveCents(), lotOf(before).priceCents()));
+                    .isEqualTo(cents
+                            >= Math.max(
+                                    termsOf(before).prices().reserveCents(),
+                                    lotOf(before).priceCents()));
         } else if (claimOn(before).isBoughtAtOnce() || cents <= before.priceCents()) {
-            assertThat(describe(after)).as("a late or low paper bid changes nothing").isEqualTo(describe(before));
+            assertThat(describe(after))
+                    .as("a late or low paper bid changes nothing")
+                    .isEqualTo(describe(before));
         } else if (cents <= claimOn(before).maximumCents()) {
-            assertThat(after.buyer().paddles()).as("a maximum keeps the lot").isEqualTo(before.buyer().paddles());
+            assertThat(after.buyer().paddles())
+                    .as("a maximum keeps the lot")
+                    .isEqualTo(before.buyer().paddles());
             assertThat(after.priceCents()).isBetween(cents, claimOn(before).maximumCents());
         } else {
             assertThat(after.buyer().paddles()).as("a higher paper bid wins").contains(paddle);

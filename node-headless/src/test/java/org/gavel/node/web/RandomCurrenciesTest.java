@@ -105,7 +105,8 @@ class RandomCurrenciesTest {
                 throw new UncheckedIOException(e);
             }
         };
-        Path lots = Files.writeString(folder.resolve("lots.csv"), "lot,title,start price,increment\n1,Jar,5,1\n2,Rug,5,1\n3,Pen,5,1\n");
+        Path lots = Files.writeString(
+                folder.resolve("lots.csv"), "lot,title,start price,increment\n1,Jar,5,1\n2,Rug,5,1\n3,Pen,5,1\n");
         for (String command : List.of(
                 "event set --currency " + own.get(random.nextInt(2)),
                 "sell " + lots + " --way silent --each 1h --name fair",
@@ -114,7 +115,8 @@ class RandomCurrenciesTest {
             assertThat(run(command)).as("%s: %s", command, program.err).isZero();
         }
         reader = cluster.clientAs("clara");
-        Eventually.USUALLY.holds("lot 3 is sold", () -> !reader.ledger().join().bills().isEmpty());
+        Eventually.USUALLY.holds(
+                "lot 3 is sold", () -> !reader.ledger().join().bills().isEmpty());
         phone = cluster.phone(0).checkIn("Anna");
         send("start lamp --house --duration 1h --start-price ? --reserve ?", anotherCurrency());
         send("start lamp --house --duration 1h --start-price ? --reserve ?", own);
@@ -142,7 +144,8 @@ class RandomCurrenciesTest {
     }
 
     private String filledIn(String command, String amount) throws IOException {
-        Path list = Files.writeString(folder.resolve("list.csv"), "lot,title,start price\n" + units + ",Bowl," + amount);
+        Path list =
+                Files.writeString(folder.resolve("list.csv"), "lot,title,start price\n" + units + ",Bowl," + amount);
         Path sheet = Files.writeString(folder.resolve("sheet.txt"), "3 4 " + amount);
         return command.replace("?", amount).replace("LIST", list.toString()).replace("SHEET", sheet.toString());
     }

@@ -145,8 +145,8 @@ public final class WebCluster implements AutoCloseable {
     }
 
     private GavelClient client(String clientName, Uid bidder) throws IOException {
-        ClientSettings settings = ClientSettings.defaults(name, bidder, clientName)
-                .withTimeoutMs(PATIENCE_MS);
+        ClientSettings settings =
+                ClientSettings.defaults(name, bidder, clientName).withTimeoutMs(PATIENCE_MS);
         GavelClient client = GavelClient.open(bind, port, List.of(), settings, admission(), news -> {});
         clients.add(client);
         return client;

@@ -56,7 +56,9 @@ public final class NamedCurrency {
         return objection.map(text -> prepend(OBJECTION, text, command)).orElse(command);
     }
 
-    /** Returns the reason for rejecting the command that extends from {@code start}, if the auctioneer has marked it. */
+    /**
+     * Returns the reason for rejecting the command that extends from {@code start}, if the auctioneer has marked it.
+     */
     static Optional<Reason> rejection(byte[] bytes, int start) throws MalformedException {
         if (!JsonBytes.startsWith(bytes, start, OBJECTION_FIRST)) {
             return Optional.empty();

@@ -279,7 +279,10 @@ final class SaleRostrum {
         clock.onEnded(lot);
         LotState ended = lot.withPhase(sold ? LotPhase.SOLD : LotPhase.PASSED).withoutMaximums();
         totals.addHammerPrice(ended);
-        if (sold && rules.includes(RuleSet.FORMAT_21) && terms.way() != SaleWay.LIVE && !lot.lot().hasFixedPrice()) {
+        if (sold
+                && rules.includes(RuleSet.FORMAT_21)
+                && terms.way() != SaleWay.LIVE
+                && !lot.lot().hasFixedPrice()) {
             claims.put(lot.lot().key(), new WinnersClaim(lot.maximumCents(), false));
         }
         if (!sold && rules.includes(RuleSet.FORMAT_8)) {

@@ -304,7 +304,17 @@ public record SaleWord(
     /** Returns this bid with a short note, which is kept in its log entry. Null or an empty string means no note. */
     public SaleWord withNote(String note) {
         return new SaleWord(
-                type, lot, paddle, amountCents, note == null ? "" : note, lots, byMs, count, atMs, sentAtMs, namedCurrency);
+                type,
+                lot,
+                paddle,
+                amountCents,
+                note == null ? "" : note,
+                lots,
+                byMs,
+                count,
+                atMs,
+                sentAtMs,
+                namedCurrency);
     }
 
     /**
@@ -322,14 +332,16 @@ public record SaleWord(
 
     /** Returns this {@link #buyNow} for several of a lot with a fixed price. It buys all of them or none. */
     public SaleWord times(int otherCount) {
-        return new SaleWord(type, lot, paddle, amountCents, text, lots, byMs, otherCount, atMs, sentAtMs, namedCurrency);
+        return new SaleWord(
+                type, lot, paddle, amountCents, text, lots, byMs, otherCount, atMs, sentAtMs, namedCurrency);
     }
 
     /** Returns this command with the sender's clock, if it is one that needs it. */
     public SaleWord sentAt(long wallClockMs) {
         boolean needsClock = action() == SaleAction.BEGIN || action() == SaleAction.CLOSES;
         return needsClock
-                ? new SaleWord(type, lot, paddle, amountCents, text, lots, byMs, count, atMs, wallClockMs, namedCurrency)
+                ? new SaleWord(
+                        type, lot, paddle, amountCents, text, lots, byMs, count, atMs, wallClockMs, namedCurrency)
                 : this;
     }
 

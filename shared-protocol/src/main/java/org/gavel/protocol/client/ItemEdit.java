@@ -109,6 +109,15 @@ public record ItemEdit(
 
     /** Returns this edit without a change of the currency. */
     public ItemEdit withoutCurrency() {
-        return new ItemEdit(title, description, startPriceCents, incrementCents, reserveCents, removeReserve, buyNowCents, removeBuyNow, null);
+        return new ItemEdit(
+                title,
+                description,
+                startPriceCents,
+                incrementCents,
+                reserveCents,
+                removeReserve,
+                buyNowCents,
+                removeBuyNow,
+                null);
     }
 }

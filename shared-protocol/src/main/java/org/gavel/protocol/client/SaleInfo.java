@@ -222,7 +222,8 @@ public record SaleInfo(
                 false);
     }
 
-    public static SaleInfo of(AuctionSnapshot auction, long seq, long timeMs, Uid you, Operators operators, LotInfoCache known) {
+    public static SaleInfo of(
+            AuctionSnapshot auction, long seq, long timeMs, Uid you, Operators operators, LotInfoCache known) {
         SaleSnapshot sale = auction.sale();
         SaleTerms terms = auction.terms().item().sale();
         Map<Uid, Participant> bidders = new HashMap<>();

@@ -67,8 +67,8 @@ public sealed interface Change {
     /**
      * Adds a line without premium to a guest's bill.
      *
-     * @param isAsked whether the amount's currency was chosen on purpose, as it is in every recorded charge. Otherwise it
-     *     only stood beside the amount, if at all, and the charge is in the cluster's currency.
+     * @param isAsked whether the amount's currency was chosen on purpose, as it is in every recorded charge. Otherwise
+     *     it only stood beside the amount, if at all, and the charge is in the cluster's currency.
      */
     record Charge(Bidder guest, String title, Amount amount, boolean isAsked) implements Change {
         public Charge(Bidder guest, String title, Amount amount) {

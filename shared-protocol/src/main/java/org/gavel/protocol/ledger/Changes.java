@@ -209,7 +209,7 @@ public final class Changes {
                 .findFirst();
         String currency = spelt.orElseGet(() -> onlyCurrency(bills));
         requireCurrency(amount, currency);
-        return currency;
+        return currency.isEmpty() ? amount.currency() : currency;
     }
 
     private String onlyCurrency(List<Bill> bills) {

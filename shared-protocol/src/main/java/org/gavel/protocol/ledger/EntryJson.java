@@ -75,7 +75,16 @@ public final class EntryJson {
                     Json.array(it.names(), one -> Json.object("bidder", toJson(one.bidder()), "name", one.name())));
         } else if (change instanceof Change.Charge it) {
             return Json.object(
-                    "kind", "charge", "guest", toJson(it.guest()), "title", it.title(), "amount", toJson(it.amount()), "asked", it.isAsked() ? null : false);
+                    "kind",
+                    "charge",
+                    "guest",
+                    toJson(it.guest()),
+                    "title",
+                    it.title(),
+                    "amount",
+                    toJson(it.amount()),
+                    "asked",
+                    it.isAsked() ? null : false);
         } else if (change instanceof Change.Payment it) {
             return Json.object(
                     "kind",
@@ -193,7 +202,8 @@ public final class EntryJson {
         if (amount.cents() < 0) {
             throw new MalformedException("a charge cannot be negative; reverse the wrong entry instead");
         }
-        return new Change.Charge(bidder(json, "guest"), line(json, "title", TEXT_CHARS_MAX), amount, json.flagOr("asked", true));
+        return new Change.Charge(
+                bidder(json, "guest"), line(json, "title", TEXT_CHARS_MAX), amount, json.flagOr("asked", true));
     }
 
     private static Change payment(JsonFields json) throws MalformedException {

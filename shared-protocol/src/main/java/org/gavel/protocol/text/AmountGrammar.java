@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
  *
  * <p>One or two digits after a single {@code .} or {@code ,} are decimals, because no group is that short. So
  * {@code 1.25} and {@code 125,5} are unambiguous. Three digits mean thousands in some countries and decimals in others.
- * The caller says which marks it rejects there, and any other marks thousands, unless the currency has three
- * decimals. A trailing separator is rejected too, because the amount may have been cut off.
+ * The caller says which marks it rejects there, and any other marks thousands, unless the currency has three decimals.
+ * A trailing separator is rejected too, because the amount may have been cut off.
  */
 final class AmountGrammar {
     private static final String EXAMPLES = "write it like 125 or 125.50";
@@ -64,7 +64,8 @@ final class AmountGrammar {
         if (parts.group("decimals") == null
                 && AMBIGUOUS.matcher(number).matches()
                 && (ambiguousMarks.contains(parts.group("mark"))
-                        || Currencies.mayHaveThousandths(expected == null || expected.isBlank() ? currency : expected))) {
+                        || Currencies.mayHaveThousandths(
+                                expected == null || expected.isBlank() ? currency : expected))) {
             throw new IllegalArgumentException(
                     UnicodeCharacters.quoted(text) + ambiguity(number, ambiguousMarks.charAt(0)));
         }

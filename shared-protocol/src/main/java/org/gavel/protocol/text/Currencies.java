@@ -31,7 +31,9 @@ public final class Currencies {
 
     private Currencies() {}
 
-    /** Returns a key that is equal for the currencies whose amounts are on one bill, such as {@code €} and {@code eur}. */
+    /**
+     * Returns a key that is equal for the currencies whose amounts are on one bill, such as {@code €} and {@code eur}.
+     */
     static String key(String currency) {
         String capitals = currency.strip().toUpperCase(Locale.ROOT);
         return KEYS.getOrDefault(capitals, capitals);
@@ -43,10 +45,16 @@ public final class Currencies {
                 || !Collections.disjoint(CurrencyNames.codesOf(name), CurrencyNames.codesOf(currency));
     }
 
+    /** Tests like {@link #isSpelling}, but takes '£' and '¥' in the meaning by which bills are joined. */
+    public static boolean isUsualSpelling(String name, String currency) {
+        return isSpelling(name, KEYS.getOrDefault(currency, currency));
+    }
+
     /** Returns true if both can only mean the same currency, as '₺' and 'TL' do. */
     public static boolean areSame(String one, String other) {
         return key(one).equals(key(other))
-                || CurrencyNames.codesOf(one).size() == 1 && CurrencyNames.codesOf(one).equals(CurrencyNames.codesOf(other));
+                || CurrencyNames.codesOf(one).size() == 1
+                        && CurrencyNames.codesOf(one).equals(CurrencyNames.codesOf(other));
     }
 
     /** Returns what may stand beside a number in this currency, in the form of {@link CurrencyNames#fold}. */
@@ -86,14 +94,17 @@ public final class Currencies {
      * @throws IllegalArgumentException if they cannot mean one currency
      */
     public static String common(List<String> names) {
-        List<String> used = names.stream().filter(name -> !name.isBlank()).distinct().toList();
+        List<String> used =
+                names.stream().filter(name -> !name.isBlank()).distinct().toList();
         String exact = "";
         for (String name : used) {
             used.stream().filter(other -> !isSpelling(name, other)).findFirst().ifPresent(other -> {
                 throw new IllegalArgumentException(
                         PlainText.line("the prices are in both " + name + " and " + other + "; use one currency"));
             });
-            if (exact.isEmpty() || CurrencyNames.codesOf(name).size() < CurrencyNames.codesOf(exact).size()) {
+            if (exact.isEmpty()
+                    || CurrencyNames.codesOf(name).size()
+                            < CurrencyNames.codesOf(exact).size()) {
                 exact = name;
             }
         }
@@ -110,7 +121,8 @@ public final class Currencies {
         if (!isRecognised(word) || OFTEN_WORDS.contains(word)) {
             return false;
         }
-        boolean isCode = word.length() == CODE_CHARS && CurrencyNames.codesOf(word).contains(word.toUpperCase(Locale.ROOT));
+        boolean isCode =
+                word.length() == CODE_CHARS && CurrencyNames.codesOf(word).contains(word.toUpperCase(Locale.ROOT));
         return word.equals(word.toUpperCase(Locale.ROOT))
                 || SIGN.matcher(word).find()
                 || (isCode ? word.matches("(?i)eur|usd|gbp|chf") : word.equals(word.toLowerCase(Locale.ROOT)));

@@ -176,7 +176,9 @@ final class CurrencyNames {
         CODES.computeIfAbsent(name, first -> new HashSet<>()).addAll(codes);
     }
 
-    /** Returns the form in which names are compared: decomposed, in lower case, and without accents, spaces or points. */
+    /**
+     * Returns the form in which names are compared: decomposed, in lower case, and without accents, spaces or points.
+     */
     static String fold(String name) {
         return IGNORED.matcher(Normalizer.normalize(name, Normalizer.Form.NFKD).toLowerCase(Locale.ROOT))
                 .replaceAll("");

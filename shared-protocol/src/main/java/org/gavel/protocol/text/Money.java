@@ -47,14 +47,16 @@ public final class Money {
      */
     public static String currencyIn(List<String> amounts) {
         return Currencies.common(amounts.stream()
-                .map(amount ->
-                        AmountParts.of(UnicodeCharacters.plainDigits(amount).strip(), "").currency())
+                .map(amount -> AmountParts.of(
+                                UnicodeCharacters.plainDigits(amount).strip(), "")
+                        .currency())
                 .toList());
     }
 
     /** Reads an amount from a file, where {@code 1,250} is as ambiguous as {@code 1.250}. */
     public static long parseFromFile(String text) {
-        return AmountGrammar.parse(text, "", ".,", () -> format(AMOUNT_CENTS_MAX)).cents();
+        return AmountGrammar.parse(text, "", ".,", () -> format(AMOUNT_CENTS_MAX))
+                .cents();
     }
 
     /** Writes {@code 125000} as {@code 1250.00}, for the terminal and for programs. */

@@ -31,7 +31,8 @@ class ClosingTimeTest {
 
     /** Returns the minutes after eight at which the first and the last lot close, for a reader with this clock. */
     private List<Long> shown(long nowMinutes) {
-        ClosingTime closing = SaleInfo.of(room.state.snapshot(), 0, room.timeMs, BiddingRoom.CLERK, Operators.NONE, new LotInfoCache())
+        ClosingTime closing = SaleInfo.of(
+                        room.state.snapshot(), 0, room.timeMs, BiddingRoom.CLERK, Operators.NONE, new LotInfoCache())
                 .closing(EIGHT_PM + nowMinutes * MINUTE)
                 .orElseThrow();
         return List.of((closing.firstAtMs() - EIGHT_PM) / MINUTE, (closing.lastAtMs() - EIGHT_PM) / MINUTE);

@@ -157,8 +157,7 @@ class MaximumBidsTest {
         // A sale stores its winner's maximum for paper bids. SecretMaximumTest checks that no client shows it.
         String stored = (room.state.resultJson() + room.state.snapshot().toJson())
                 .replace("\"claims\":[{\"lot\":\"1\",\"maximumCents\":91379}]", "");
-        assertThat(room.outcomes + stored)
-                .doesNotContain("437", "1379", "8837", "9337", "1337", "maximumCents");
+        assertThat(room.outcomes + stored).doesNotContain("437", "1379", "8837", "9337", "1337", "maximumCents");
     }
 
     @ParameterizedTest

@@ -185,7 +185,8 @@ class LedgerTest {
         assertThat(evening.balances()).containsExactly("Anna (13) €110.00", "Anna (13) ¥1106");
         Bidder anna = evening.guest("13").reference();
         assertRefused(() -> evening.changes().currencyOf(anna, new TypedAmount(1_00, "")), Kind.INVALID);
-        assertThat(evening.changes().currencyOf(anna, new TypedAmount(1_00, "yen"))).isEqualTo("¥");
+        assertThat(evening.changes().currencyOf(anna, new TypedAmount(1_00, "yen")))
+                .isEqualTo("¥");
         evening.record(evening.changes().pay(evening.guest("13"), CASH));
         assertThat(evening.ledger().takings(CASH)).containsExactly(new Amount(110_00, "€"), new Amount(1106_00, "¥"));
     }

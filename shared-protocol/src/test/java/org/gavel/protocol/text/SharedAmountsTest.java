@@ -92,7 +92,11 @@ class SharedAmountsTest {
         for (JsonElement example : examples("thousandths")) {
             JsonArray row = example.getAsJsonArray();
             for (AmountNotation notation : List.of(AmountNotation.TERMINAL, AmountNotation.of(Locale.GERMANY))) {
-                assertThatThrownBy(() -> notation.parse(row.get(1).getAsString(), row.get(0).getAsString()), "%s", row)
+                assertThatThrownBy(
+                                () -> notation.parse(
+                                        row.get(1).getAsString(), row.get(0).getAsString()),
+                                "%s",
+                                row)
                         .hasMessageContaining("can mean");
             }
         }
@@ -101,8 +105,10 @@ class SharedAmountsTest {
 
     @Test
     void shouldShowNoDecimalsWhereIso4217HasNone() {
-        assertThat(Stream.of("₫", "₲", "FCFA", "￦", "¥", "XOF").map(Money::decimals)).containsOnly(0);
-        assertThat(Stream.of("$", "kr", "Fr.", "DT", "Tokens", "").map(Money::decimals)).containsOnly(2);
+        assertThat(Stream.of("₫", "₲", "FCFA", "￦", "¥", "XOF").map(Money::decimals))
+                .containsOnly(0);
+        assertThat(Stream.of("$", "kr", "Fr.", "DT", "Tokens", "").map(Money::decimals))
+                .containsOnly(2);
     }
 
     @Test

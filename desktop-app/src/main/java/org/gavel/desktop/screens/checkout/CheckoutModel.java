@@ -364,7 +364,8 @@ final class CheckoutModel {
         if (!(change instanceof Change.Reversal)) {
             List<LedgerEntry> entries = written.entries();
             IntStream.iterate(entries.size(), number -> number > 0, number -> number - 1)
-                    .filter(number -> change.isRecordedAs(entries.get(number - 1).change()))
+                    .filter(number ->
+                            change.isRecordedAs(entries.get(number - 1).change()))
                     .findFirst()
                     .ifPresent(ownEntries::push);
         }

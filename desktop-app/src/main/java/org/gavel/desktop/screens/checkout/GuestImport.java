@@ -32,6 +32,7 @@ import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.web.GuestContacts;
 
 /** Imports a guest list, after showing how it was read and letting the user choose its sheet, encoding and columns. */
@@ -134,7 +135,7 @@ final class GuestImport {
         if (renames.size() > GUESTS_SHOWN) {
             notes.add("in all, " + renames.size() + " paddles change their names");
         }
-        return (count + (count == 1 ? " guest: " : " guests: ") + first + (count > GUESTS_SHOWN ? ", …" : "") + "\n"
+        return (Plurals.count(count, "guest: ", "guests: ") + first + (count > GUESTS_SHOWN ? ", …" : "") + "\n"
                         + String.join("\n", notes))
                 .strip();
     }
@@ -161,7 +162,13 @@ final class GuestImport {
         Button again = overlay.addButton("Read it this way", () -> {
             boolean sameSheet = sheet.getValue() == null || sheet.getValue().equals(reading.sheet());
             boolean sameTable = sameSheet && Objects.equals(encoding.getValue(), shown);
-            open(file, new LotsFile.Hints(sheet.getValue(), sameTable ? chosen : encoding.getValue(), (char) 0, sameTable ? columns : Map.of()));
+            open(
+                    file,
+                    new LotsFile.Hints(
+                            sheet.getValue(),
+                            sameTable ? chosen : encoding.getValue(),
+                            (char) 0,
+                            sameTable ? columns : Map.of()));
         });
         again.setDisable(reading.columns().isEmpty() && reading.sheets().size() < 2 && shown == null);
         List<Button> asShown = new ArrayList<>();

@@ -24,8 +24,8 @@ import org.gavel.node.catalogue.lots.SaleCheck;
 import org.gavel.node.text.SystemText;
 
 /**
- * A lot list under review: its file, the user's choices of sheet, encoding, columns and number format, and what the reader made
- * of them. Every choice reads the file again in the background. The model uses no controls.
+ * A lot list under review: its file, the user's choices of sheet, encoding, columns and number format, and what the
+ * reader made of them. Every choice reads the file again in the background. The model uses no controls.
  */
 final class ImportModel {
     private final Executor background;
@@ -69,8 +69,10 @@ final class ImportModel {
         changed.run();
     }
 
-    /** Reads the file again after the user has corrected it. The sheet and the number format are kept, but the
-     * encoding is detected again, because saving may have changed it. */
+    /**
+     * Reads the file again after the user has corrected it. The sheet and the number format are kept, but the encoding
+     * is detected again, because saving may have changed it.
+     */
     void readAgain() {
         chooseSheet(hints.sheet());
     }
@@ -95,8 +97,10 @@ final class ImportModel {
         read(new Hints(hints.sheet(), hints.encoding(), mark, hints.columns()).with(hints.loneTitles()));
     }
 
-    /** Gives a column a meaning, which any other column loses. The remaining columns stay as they are shown, except
-     * that the reader still asks about unknown amounts. */
+    /**
+     * Gives a column a meaning, which any other column loses. The remaining columns stay as they are shown, except that
+     * the reader still asks about unknown amounts.
+     */
     void assign(Reading.Column column, Meaning meaning) {
         Map<String, Meaning> columns = shownColumns(List.of());
         columns.replaceAll((key, former) -> former == meaning ? Meaning.IGNORE : former);
@@ -107,7 +111,12 @@ final class ImportModel {
     /** Answers the reader's question by confirming the sheet, and the columns if the question is about them. */
     void confirm() {
         boolean aboutColumns = !askedLetters().isEmpty();
-        read(new Hints(reading().sheet(), hints.encoding(), hints.decimalMark(), aboutColumns ? shownColumns(askedLetters()) : Map.of()).with(hints.loneTitles()));
+        read(new Hints(
+                        reading().sheet(),
+                        hints.encoding(),
+                        hints.decimalMark(),
+                        aboutColumns ? shownColumns(askedLetters()) : Map.of())
+                .with(hints.loneTitles()));
     }
 
     /** Answers the reader's question about the rows that have nothing but a title. */

@@ -110,7 +110,8 @@ final class ListUpdateDialog {
         update.review(model.list());
         List<String> notes = new ArrayList<>(model.notes());
         notes.addAll(update.notes());
-        notes.add("What the list has no row or column for stays. Changed amounts of reserves and increments are not listed.");
+        notes.add(
+                "What the list has no row or column for stays. Changed amounts of reserves and increments are not listed.");
         preview.show(update.plan().map(MergePlan::summary).orElse(""), notes);
         update.refusal().ifPresent(preview::showRefusal);
         changes.getItems()

@@ -27,6 +27,7 @@ import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.text.ClockTimes;
 import org.gavel.protocol.text.Currencies;
 import org.gavel.protocol.text.Digits;
+import org.gavel.protocol.text.Plurals;
 
 /** A sale in preparation: its lot list, its terms as typed, and any remaining error. It uses no controls. */
 final class SaleDraft {
@@ -71,8 +72,7 @@ final class SaleDraft {
                 .filter(lot -> lot.startPriceCents() != null)
                 .mapToLong(Lot::startPriceCents)
                 .sum();
-        return list.lots().size()
-                + (list.lots().size() == 1 ? " lot" : " lots")
+        return Plurals.count(list.lots().size(), "lot")
                 + (sum == 0 ? " without start prices" : ", start prices total " + money().format(sum));
     }
 
@@ -189,7 +189,8 @@ final class SaleDraft {
         if (list == null && file != null) {
             return "The sale can open when the list is in order.";
         }
-        if (Currencies.objection(listedCurrency(), expectedCurrency()).isPresent() && !expectedCurrency().isEmpty()) {
+        if (Currencies.objection(listedCurrency(), expectedCurrency()).isPresent()
+                && !expectedCurrency().isEmpty()) {
             return "The list's prices are in " + listedCurrency() + ", but the sale is in " + expectedCurrency()
                     + ". Correct the list, or change the sale's currency.";
         }

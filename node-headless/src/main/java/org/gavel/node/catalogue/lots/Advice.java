@@ -31,9 +31,7 @@ public enum Advice {
 
     /** Tells the user how to choose a sheet. */
     String chooseSheet(String example) {
-        return this == FILE
-                ? "hide or delete the others"
-                : "choose one, for example with --sheet \"" + example + "\"";
+        return this == FILE ? "hide or delete the others" : "choose one, for example with --sheet \"" + example + "\"";
     }
 
     /** Tells the user how to have a text read in another encoding. */
@@ -53,7 +51,8 @@ public enum Advice {
         if (this == FILE) {
             return forLots + ", and end each heading with a colon";
         }
-        return forLots + (hasLotNumbers ? "" : " or add --lone-titles lots") + "; for headings, add --lone-titles headings";
+        return forLots + (hasLotNumbers ? "" : " or add --lone-titles lots")
+                + "; for headings, add --lone-titles headings";
     }
 
     /** Tells the user to have the guests numbered, after the choice that ignores their column of paddles. */

@@ -289,10 +289,18 @@ final class Columns {
     private boolean holdsUnknownAmounts(Column column) {
         Vocabulary.Match match = column.match();
         boolean unknown = !match.known()
-                || !match.whole() && match.best() < DEFINITE && match.scores().keySet().stream().anyMatch(Meaning::isAmount);
+                || !match.whole()
+                        && match.best() < DEFINITE
+                        && match.scores().keySet().stream().anyMatch(Meaning::isAmount);
         // Cells beyond the header of a text are reported as a mistake of their rows.
-        boolean surplus = table.isText() && header.firstRow() > 0 && column.index() >= header.names().size();
-        return kind == ListKind.LOTS && unknown && !surplus && isFree(column) && column.content().mayBePrices();
+        boolean surplus = table.isText()
+                && header.firstRow() > 0
+                && column.index() >= header.names().size();
+        return kind == ListKind.LOTS
+                && unknown
+                && !surplus
+                && isFree(column)
+                && column.content().mayBePrices();
     }
 
     /**
@@ -508,8 +516,11 @@ final class Columns {
 
     private void settleValue() {
         free().stream()
-                .filter(column -> column.match().value() && (column.content().hasNumber() || column.content().isEmpty() && column.match().whole()))
-                .min(Comparator.comparing((Column column) -> column.content().isEmpty()).thenComparing(column -> !column.match().whole()))
+                .filter(column -> column.match().value()
+                        && (column.content().hasNumber()
+                                || column.content().isEmpty() && column.match().whole()))
+                .min(Comparator.comparing((Column column) -> column.content().isEmpty())
+                        .thenComparing(column -> !column.match().whole()))
                 .ifPresent(column -> assigned.putIfAbsent(Meaning.VALUE, column));
     }
 
@@ -685,8 +696,11 @@ final class Columns {
     }
 
     private void ask(String doubt, String remedy, List<Column> about) {
-        questions.add(new ListQuestion(ListQuestion.Topic.COLUMNS,
-                doubt, remedy, about.stream().map(Column::letter).toList()));
+        questions.add(new ListQuestion(
+                ListQuestion.Topic.COLUMNS,
+                doubt,
+                remedy,
+                about.stream().map(Column::letter).toList()));
     }
 
     private String option(Column column, Meaning meaning) {
@@ -828,7 +842,8 @@ final class Columns {
                         assigned.keySet().stream()
                                 .filter(meaning -> assigned.get(meaning) == column)
                                 .findFirst()
-                                .orElse(further.getOrDefault(column, Meaning.IGNORE)), holdsUnknownAmounts(column)))
+                                .orElse(further.getOrDefault(column, Meaning.IGNORE)),
+                        holdsUnknownAmounts(column)))
                 .toList();
         return new Reading(sheets, table.sheet(), header.firstRow(), columns, rows, decoding);
     }

@@ -35,6 +35,7 @@ public record Decoding(Charset encoding, Optional<String> note) {
                 words.isEmpty()
                         ? Optional.empty()
                         : Optional.of("the list is not Unicode, and was read as " + encoding.name() + ": "
-                                + String.join(", ", words) + "; if these words look wrong, " + advice.chooseEncoding()));
+                                + String.join(", ", words) + "; if these words look wrong, "
+                                + advice.chooseEncoding()));
     }
 }

@@ -14,6 +14,9 @@ final class ListCurrency {
     private static final Pattern HEADER_WORD =
             Pattern.compile("(?<!\\p{L})\\p{Lu}{1,3}\\p{Sc}|\\p{Sc}|\\p{Lu}+(?!\\p{Ll})|\\p{Lu}?[\\p{L}&&\\P{Lu}]+");
 
+    /** These are signs of currencies, but in a header they are words, as in "Koop nu". */
+    private static final Pattern ORDINARY_WORD = Pattern.compile("(?i)nu|da|um|den|din|ar");
+
     private final Columns columns;
     private final Findings findings;
     private String currency = "";
@@ -33,11 +36,13 @@ final class ListCurrency {
     /** Outside brackets, a word counts only if it can mean nothing but a currency. */
     private static List<String> namedInHeader(String header) {
         List<String> named = new ArrayList<>();
-        for (String word : HEADER_WORD.matcher(header).results().map(MatchResult::group).toList()) {
+        for (String word :
+                HEADER_WORD.matcher(header).results().map(MatchResult::group).toList()) {
             boolean bracketed = header.contains("(" + word + ")") || header.contains("[" + word + "]");
             if (bracketed && Currencies.isRecognised(word)
-                    || Currencies.isUnmistakable(word)
-                    || Currencies.isUnmistakable(word.toLowerCase(Locale.ROOT))
+                    || !ORDINARY_WORD.matcher(word).matches()
+                            && (Currencies.isUnmistakable(word)
+                                    || Currencies.isUnmistakable(word.toLowerCase(Locale.ROOT)))
                     || word.matches(".+\\p{Sc}")) {
                 named.add(word);
             }

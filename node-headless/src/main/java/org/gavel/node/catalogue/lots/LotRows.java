@@ -19,6 +19,7 @@ import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.text.Categories;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.Plurals;
 
 /**
  * Converts the rows below the header to lots. A row that is not a lot, such as a heading or a total, is skipped and
@@ -57,15 +58,14 @@ final class LotRows {
                 .toList();
         currency = new ListCurrency(columns, findings);
         // Commas between the cells suggest that those in amounts mark thousands, unless three decimals are usual.
-        char separator = currency.mayHaveThousandths(amounts) ? 0 : columns.table().separator();
+        char separator =
+                currency.mayHaveThousandths(amounts) ? 0 : columns.table().separator();
         prices = new Prices(amounts, decimalMark, separator);
         Stream<String> valueTexts = findings.rows().stream()
                 .map(row -> columns.in(row, Meaning.VALUE))
                 .filter(cell -> cell.number() == null)
                 .map(Row.Cell::text);
-        values = new Prices(
-                Stream.concat(amounts.stream(), valueTexts).toList(),
-                decimalMark, separator);
+        values = new Prices(Stream.concat(amounts.stream(), valueTexts).toList(), decimalMark, separator);
     }
 
     /**
@@ -317,7 +317,7 @@ final class LotRows {
                 .filter(lot -> lot.startPriceCents() == null && lot.fixedPriceCents() == null)
                 .count();
         if (unpriced > 0) {
-            notes.add(unpriced + (unpriced == 1 ? " lot has" : " lots have") + " no start price");
+            notes.add(Plurals.count(unpriced, "lot has", "lots have") + " no start price");
         }
         if (!quantities.isEmpty()) {
             notes.add("each row is sold once, whatever its quantity: lot " + Findings.listed(quantities, ", ")

@@ -33,7 +33,13 @@ public final class LotsFile {
      * @param loneTitles what the rows are that may be lots or headings, or null to ask
      * @param advice how the user can choose other meanings
      */
-    public record Hints(String sheet, Charset encoding, char decimalMark, Map<String, Meaning> columns, LoneTitles loneTitles, Advice advice) {
+    public record Hints(
+            String sheet,
+            Charset encoding,
+            char decimalMark,
+            Map<String, Meaning> columns,
+            LoneTitles loneTitles,
+            Advice advice) {
         public static final Hints NONE = new Hints(null, null, (char) 0);
 
         public Hints {
@@ -75,7 +81,8 @@ public final class LotsFile {
      */
     public static LotList read(Path file, Hints hints) throws LotsFileException {
         Found found = find(file, hints, ListKind.LOTS);
-        return new LotRows(found.columns(), hints.decimalMark(), hints.loneTitles()).list(found.name(), found.reading());
+        return new LotRows(found.columns(), hints.decimalMark(), hints.loneTitles())
+                .list(found.name(), found.reading());
     }
 
     /**
@@ -126,11 +133,11 @@ public final class LotsFile {
     private static Found inText(Path file, String name, Hints hints, ListKind kind) throws IOException {
         TextTable text = new TextTable(file, hints.encoding(), hints.advice());
         Columns best = text.readings().stream()
-                        .map(table -> new Columns(table, kind, hints.columns(), hints.advice()))
-                        .max(Comparator.comparingInt(
-                                        (Columns columns) -> columns.header().score())
-                                .thenComparingLong(columns -> columns.table().regularRows()))
-                        .orElseThrow();
+                .map(table -> new Columns(table, kind, hints.columns(), hints.advice()))
+                .max(Comparator.comparingInt(
+                                (Columns columns) -> columns.header().score())
+                        .thenComparingLong(columns -> columns.table().regularRows()))
+                .orElseThrow();
         return new Found(name, best, best.reading(List.of(), text.decoding()));
     }
 
@@ -159,7 +166,8 @@ public final class LotsFile {
                 .map(sheet -> sheet.table().sheet())
                 .toList();
         if (close.size() > 1) {
-            ListQuestion question = new ListQuestion(ListQuestion.Topic.SHEET,
+            ListQuestion question = new ListQuestion(
+                    ListQuestion.Topic.SHEET,
                     "has several sheets that could be the list: "
                             + close.stream().map(sheet -> "'" + sheet + "'").collect(Collectors.joining(", ")),
                     hints.advice().chooseSheet(reading.sheet()),

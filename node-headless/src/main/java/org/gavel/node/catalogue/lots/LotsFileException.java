@@ -45,8 +45,9 @@ public final class LotsFileException extends Exception {
 
     LotsFileException(String name, List<ListQuestion> questions, Reading reading) {
         super(questions.stream()
-                .map(each -> name + " " + each.doubt() + "; " + each.advice())
-                .collect(Collectors.joining("\n")) + noteOnEncoding(reading));
+                        .map(each -> name + " " + each.doubt() + "; " + each.advice())
+                        .collect(Collectors.joining("\n"))
+                + noteOnEncoding(reading));
         this.reading = reading;
         mistakes = List.of();
         askedLetters = questions.stream()

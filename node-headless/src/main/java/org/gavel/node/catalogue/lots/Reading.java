@@ -14,7 +14,8 @@ import org.gavel.node.catalogue.lots.table.Row;
  * @param columns the columns that have a header or any content, from left to right
  * @param rows the rows below the header that are not empty
  */
-public record Reading(List<String> sheets, String sheet, int headerRow, List<Column> columns, List<Row> rows, Decoding decoding) {
+public record Reading(
+        List<String> sheets, String sheet, int headerRow, List<Column> columns, List<Row> rows, Decoding decoding) {
     /** Stands for a list that did not come from a file, or a file that has no table. */
     public static final Reading NONE = new Reading(List.of(), null, 0, List.of(), List.of(), Decoding.NONE);
 

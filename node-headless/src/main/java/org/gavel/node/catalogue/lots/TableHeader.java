@@ -128,7 +128,8 @@ record TableHeader(int firstRow, int lastRow, List<String> names, int score) {
                 .flatMap(row -> matches(row, vocabulary).stream()
                         .filter(Vocabulary.Match::whole)
                         .map(Vocabulary.Match::best)
-                        .filter(score -> score >= LONE_WORD_SCORE_MIN || score >= Columns.DEFINITE && byShape(rows, vocabulary) != NONE)
+                        .filter(score -> score >= LONE_WORD_SCORE_MIN
+                                || score >= Columns.DEFINITE && byShape(rows, vocabulary) != NONE)
                         .max(Integer::compare)
                         .map(score -> of(row, row, score, vocabulary)));
     }

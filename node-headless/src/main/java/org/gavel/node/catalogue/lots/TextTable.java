@@ -124,6 +124,10 @@ final class TextTable {
         Row last = rows.get(rows.size() - 1);
         boolean closed = last.cell(0).text().equals(END);
         return new Table(
-                null, separator, closed ? rows.subList(0, rows.size() - 1) : rows, decoding.note().stream().toList(), closed ? 0 : last.number());
+                null,
+                separator,
+                closed ? rows.subList(0, rows.size() - 1) : rows,
+                decoding.note().stream().toList(),
+                closed ? 0 : last.number());
     }
 }

@@ -113,7 +113,10 @@ public final class LotEdit {
         SaleLot wanted = appliedTo(present);
         return wanted.equals(present)
                 ? CompletableFuture.completedFuture(wanted)
-                : ClerkCommands.require(house, sale.saleId(), SaleWord.edit(wanted, present).in(namedCurrency))
+                : ClerkCommands.require(
+                                house,
+                                sale.saleId(),
+                                SaleWord.edit(wanted, present).in(namedCurrency))
                         .thenApply(done -> wanted);
     }
 

@@ -52,10 +52,11 @@ public record MergePlan(List<LotChange> changes, String currency) {
         List<SaleLot> merged = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
             Lot row = list.lots().get(i);
-            SaleLot lot = new StatedParts(list, row).appliedTo(sale, numbered.get(i).number());
+            SaleLot lot =
+                    new StatedParts(list, row).appliedTo(sale, numbered.get(i).number());
             LotValidation.complaint(lot).ifPresent(complaint -> {
-                throw new IllegalArgumentException("row " + row.row() + " does not fit the prices that stay (" + complaint
-                        + "); change the row, or add columns for those prices");
+                throw new IllegalArgumentException("row " + row.row() + " does not fit the prices that stay ("
+                        + complaint + "); change the row, or add columns for those prices");
             });
             merged.add(lot);
         }
@@ -63,7 +64,8 @@ public record MergePlan(List<LotChange> changes, String currency) {
     }
 
     /** @param rows complete lots, under the numbers that they have in the sale */
-    static MergePlan of(SaleInfo sale, List<SaleLot> rows, boolean hasLotNumbers, String currency, LongFunction<String> money) {
+    static MergePlan of(
+            SaleInfo sale, List<SaleLot> rows, boolean hasLotNumbers, String currency, LongFunction<String> money) {
         Map<String, Long> lotsByTitle = sale.lots().stream()
                 .collect(Collectors.groupingBy(lot -> Titles.key(lot.title()), Collectors.counting()));
         Map<String, Long> rowsByTitle =
@@ -135,7 +137,8 @@ public record MergePlan(List<LotChange> changes, String currency) {
             lines.add("sold lots stay as they are, and open lots with bids keep their prices");
         }
         if (changed() + count(Kind.SAME) > 0) {
-            lines.add("columns that the list lacks change nothing; changes to the amounts of reserves and increments are not listed or counted");
+            lines.add(
+                    "columns that the list lacks change nothing; changes to the amounts of reserves and increments are not listed or counted");
         }
         return lines;
     }

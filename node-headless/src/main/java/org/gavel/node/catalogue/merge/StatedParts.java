@@ -42,12 +42,18 @@ record StatedParts(LotList list, Lot row) {
         return list.states(row, meaning);
     }
 
-    /** A row that gives a lot other prices for bidding asks for an auction, whichever columns the list has. */
+    /** Only an empty cell removes a fixed price, so a row with prices for bidding contradicts a list without one. */
     private boolean keepsFixedPrice(SaleLot present, SaleLot listed) {
-        return present.hasFixedPrice()
-                && !states(Meaning.FIXED_PRICE)
-                && listed.reserveCents() == 0
-                && (listed.startPriceCents() == 0 || listed.startPriceCents() == present.fixedPriceCents());
+        if (!present.hasFixedPrice() || states(Meaning.FIXED_PRICE)) {
+            return false;
+        }
+        if (listed.reserveCents() != 0
+                || listed.startPriceCents() != 0 && listed.startPriceCents() != present.fixedPriceCents()) {
+            throw new IllegalArgumentException("row " + row.row() + " has prices for bidding, but lot "
+                    + present.number() + " has a fixed price; add a column 'Fixed price' with the new price, or with"
+                    + " an empty cell to auction the lot");
+        }
+        return true;
     }
 
     /** The list's reader ignores a quantity in a row without a fixed price, so that one is read from its cell. */

@@ -41,8 +41,11 @@ final class StoredSecrets {
     private static void removeOwn(JsonObject json) {
         FIELDS.forEach(json::remove);
         for (String field : ENCODED) {
-            if (json.get(field) instanceof JsonPrimitive text && text.getAsString().startsWith("{")) {
-                json.addProperty(field, removeFrom(JsonParser.parseString(text.getAsString())).toString());
+            if (json.get(field) instanceof JsonPrimitive text
+                    && text.getAsString().startsWith("{")) {
+                json.addProperty(
+                        field,
+                        removeFrom(JsonParser.parseString(text.getAsString())).toString());
             }
         }
         if (MAXIMUM.equals(json.get("type"))) {

@@ -116,7 +116,13 @@ public final class BidCommand extends BidderCommand {
         }
         BidResult result = InterruptNotice.during(
                 () -> AnswerWaiter.await(
-                        send(house, id, SaleWord.bid(kind, lot, cents, 0).times(count).in(typedCurrency())), id, house, context.lines()),
+                        send(
+                                house,
+                                id,
+                                SaleWord.bid(kind, lot, cents, 0).times(count).in(typedCurrency())),
+                        id,
+                        house,
+                        context.lines()),
                 context.lines(),
                 () -> "it is not yet known whether your bid was accepted; 'join " + id + "' shows the outcome");
         if (ReasonCode.WRONG_CURRENCY.code().equals(result.reasonCode())) {
@@ -182,7 +188,9 @@ public final class BidCommand extends BidderCommand {
     }
 
     private CompletableFuture<BidResult> send(AuctionHouse house, String id, SaleWord bid) {
-        return bid.lot().isEmpty() && bid.bidKind() == BidKind.BID && bid.namedCurrency().isEmpty()
+        return bid.lot().isEmpty()
+                        && bid.bidKind() == BidKind.BID
+                        && bid.namedCurrency().isEmpty()
                 ? house.bid(id, bid.amountCents(), note)
                 : bidOnLot(house, id, bid.withNote(note));
     }

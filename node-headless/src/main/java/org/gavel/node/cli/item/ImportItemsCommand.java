@@ -14,6 +14,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.ImportResult;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.Plurals;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -79,8 +80,7 @@ final class ImportItemsCommand extends BidderCommand {
         if (ids.isEmpty()) {
             return "no items";
         }
-        return ids.size()
-                + (ids.size() == 1 ? " item (" : " items (")
+        return Plurals.count(ids.size(), "item (", "items (")
                 + String.join(", ", ids.subList(0, Math.min(IDS_SHOWN, ids.size())))
                 + (ids.size() > IDS_SHOWN ? " and " + (ids.size() - IDS_SHOWN) + " more)" : ")");
     }

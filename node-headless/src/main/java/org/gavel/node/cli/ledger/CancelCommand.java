@@ -8,6 +8,7 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.Plurals;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -38,7 +39,7 @@ public final class CancelCommand extends EntryCommand {
             Question.ask(
                     context,
                     PlainText.line("'" + chosen.title() + "' cannot be continued afterwards, and its bids and "
-                            + LedgerTables.count((int) sold, "sold lot") + " stop counting."),
+                            + Plurals.count((int) sold, "sold lot") + " stop counting."),
                     "Cancel the sale?");
         }
         Ledger after = await(house.cancelSale(chosen.saleId(), reason.strip()));

@@ -23,6 +23,7 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
@@ -110,8 +111,8 @@ public final class CardsCommand extends PersonalCommand {
                         "file", SystemText.name(file),
                         "cards", page.cards(),
                         "codes", page.codes() == 0 ? null : page.codes()),
-                LedgerTables.count(page.cards(), noun)
-                        + (page.codes() == 0 ? "" : " with " + LedgerTables.count(page.codes(), "QR code"))
+                Plurals.count(page.cards(), noun)
+                        + (page.codes() == 0 ? "" : " with " + Plurals.count(page.codes(), "QR code"))
                         + "; open the file in a browser to print");
         return page.notes();
     }

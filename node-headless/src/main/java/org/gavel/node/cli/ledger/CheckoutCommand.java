@@ -14,7 +14,6 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.prompts.PaymentDoubts;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
@@ -24,6 +23,7 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.text.Currencies;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.text.TypedAmount;
 import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.wire.Json;
@@ -244,7 +244,7 @@ public final class CheckoutCommand extends EntryCommand {
             out(ledger.bills().isEmpty() ? "there are no bills yet" : "all bills are paid");
         } else {
             LedgerTables.bills(ledger, unpaid, true, contacts).forEach(this::out);
-            out(LedgerTables.count(unpaid.size(), "unpaid bill") + ", "
+            out(Plurals.count(unpaid.size(), "unpaid bill") + ", "
                     + LedgerTables.amounts(Ledger.totals(unpaid, Bill::balanceCents)) + " due");
         }
         completeness.warn(ledger);

@@ -22,6 +22,7 @@ import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.Digits;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.web.ShortCode;
@@ -292,7 +293,7 @@ public final class GuestsCommand extends EntryCommand {
 
     private boolean wantsNumbers(GuestList guests) {
         String doubt = SystemText.name(file) + " has "
-                + LedgerTables.count(guests.unnumbered().size(), "guest")
+                + Plurals.count(guests.unnumbered().size(), "guest")
                 + ", but no paddles. Gavel can give each guest a free one.";
         return Question.isWelcome(context) && Question.isYes(context, doubt, "Number the guests?");
     }
@@ -324,7 +325,7 @@ public final class GuestsCommand extends EntryCommand {
         guests.renames(before, known).forEach(this::notice);
         if (!withContacts.isEmpty()) {
             await(house.setContacts(GuestList.contactChanges(withContacts, await(house.contacts()))));
-            notice("kept the contact details of " + LedgerTables.count(withContacts.size(), "guest"));
+            notice("kept the contact details of " + Plurals.count(withContacts.size(), "guest"));
         }
         warnOfChanges(before, after);
     }

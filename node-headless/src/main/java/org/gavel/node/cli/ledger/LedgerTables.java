@@ -141,8 +141,4 @@ final class LedgerTables {
     static String amounts(List<Amount> amounts) {
         return PlainText.line(amounts.stream().map(Amount::text).collect(Collectors.joining(" and ")));
     }
-
-    static String count(int number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
-    }
 }

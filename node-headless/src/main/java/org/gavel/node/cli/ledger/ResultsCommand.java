@@ -20,6 +20,7 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.ledger.SellerNames;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.web.GuestContacts;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -79,8 +80,9 @@ public final class ResultsCommand extends PersonalCommand {
         Ledger charged = await(house.ledger());
         Ledger ledger = charged.withSinglePremium(premiumPermille);
         if (bills != null && !ledger.rows().equals(charged.rows())) {
-            throw CliException.usage("these bills would differ from the checkout, which does not charge --premium. Leave"
-                    + " --premium out; to charge one, add it to each bill with 'charge'.");
+            throw CliException.usage(
+                    "these bills would differ from the checkout, which does not charge --premium. Leave"
+                            + " --premium out; to charge one, add it to each bill with 'charge'.");
         }
         completeness.note(sale == null || bills != null ? ledger.gaps() : ledger.gapsOf(sale));
         if (sale != null
@@ -132,7 +134,7 @@ public final class ResultsCommand extends PersonalCommand {
         } else {
             LedgerTables.results(ledger, report.rows()).forEach(this::out);
             if (report.pending() > 0) {
-                out(LedgerTables.count(report.pending(), "lot") + " still waiting or open");
+                out(Plurals.count(report.pending(), "lot") + " still waiting or open");
             }
         }
         if (!report.bills().isEmpty()) {

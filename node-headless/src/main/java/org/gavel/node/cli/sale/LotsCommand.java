@@ -12,6 +12,7 @@ import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.TerminalColumns;
 import org.gavel.protocol.text.Money;
+import org.gavel.protocol.text.Plurals;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -77,9 +78,7 @@ public final class LotsCommand implements Callable<Integer> {
                 .mapToLong(Lot::startPriceCents)
                 .sum();
         context.lines().out("");
-        context.lines()
-                .out(list.lots().size() + (list.lots().size() == 1 ? " lot" : " lots") + ", start prices total "
-                        + Money.format(sum));
+        context.lines().out(Plurals.count(list.lots().size(), "lot") + ", start prices total " + Money.format(sum));
         list.report().forEach(context.lines()::out);
     }
 

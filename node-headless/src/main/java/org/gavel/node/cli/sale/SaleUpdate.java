@@ -45,8 +45,9 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
                     plan.risk(Money::format).orElse("Lots: " + plan.summary() + "."),
                     "Update " + saleId + "?");
             if (!plan.covers(plan(unfinishedSale(), list))) {
-                throw new RefusedException(saleId + " got new bids or changes to its lots meanwhile, so the list was not sent; "
-                        + "run the command again to see what it would change");
+                throw new RefusedException(
+                        saleId + " got new bids or changes to its lots meanwhile, so the list was not sent; "
+                                + "run the command again to see what it would change");
             }
         } else {
             plan.risk(Money::format).map(PlainText::line).ifPresent(context.lines()::err);

@@ -41,6 +41,7 @@ import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.text.Currencies;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.text.TypedAmount;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
@@ -330,11 +331,11 @@ public final class SellCommand extends BidderCommand {
                 list.lots().size(),
                 "closesAtMs",
                 closesAtMs.isPresent() ? closesAtMs.getAsLong() : null);
-        String what = "sale " + started.saleId() + ": " + list.lots().size()
-                + (list.lots().size() == 1 ? " lot, " : " lots, ") + way.word()
-                + (closesAtMs.isPresent()
-                        ? ", closes at " + ClosingSentences.time(closesAtMs.getAsLong(), ZonedDateTime.now())
-                        : "");
+        String what =
+                "sale " + started.saleId() + ": " + Plurals.count(list.lots().size(), "lot, ", "lots, ") + way.word()
+                        + (closesAtMs.isPresent()
+                                ? ", closes at " + ClosingSentences.time(closesAtMs.getAsLong(), ZonedDateTime.now())
+                                : "");
         String next = prepare
                 ? "; 'clerk " + started.saleId() + " begin' opens it"
                 : way == SaleWay.LIVE
@@ -353,7 +354,8 @@ public final class SellCommand extends BidderCommand {
                 .flatMap(row -> Stream.of(row.split(":", 2)))
                 .map(amount -> TypedAmount.parse(amount).currency());
         try {
-            return Currencies.common(Stream.concat(Stream.of(list.currency()), ofSteps).toList());
+            return Currencies.common(
+                    Stream.concat(Stream.of(list.currency()), ofSteps).toList());
         } catch (IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, "--steps: " + e.getMessage(), e);
         }
@@ -368,7 +370,9 @@ public final class SellCommand extends BidderCommand {
                         "--steps must be pairs of price and increment, such as 0:1,20:2,100:5, not '" + row + "'");
             }
             try {
-                table.add(new Steps.Step(TypedAmount.parse(parts[0]).cents(), TypedAmount.parse(parts[1]).cents()));
+                table.add(new Steps.Step(
+                        TypedAmount.parse(parts[0]).cents(),
+                        TypedAmount.parse(parts[1]).cents()));
             } catch (IllegalArgumentException e) {
                 throw new CliException(ExitCode.USAGE, "--steps: " + e.getMessage(), e);
             }

@@ -64,7 +64,14 @@ public record PaperBids(List<Line> lines) {
      * @param answer the higher price with which the winner's maximum answers a losing line, or null
      * @param mayUndersell true if the line wins, but may have lost against terms that are not known
      */
-    public record Line(int number, Effect effect, String sentence, List<String> doubts, Change change, Change answer, boolean mayUndersell) {
+    public record Line(
+            int number,
+            Effect effect,
+            String sentence,
+            List<String> doubts,
+            Change change,
+            Change answer,
+            boolean mayUndersell) {
         /** Creates a line that changes no result. */
         Line(int number, Effect effect, String sentence, Change note) {
             this(number, effect, sentence, List.of(), note, null, false);
@@ -73,14 +80,25 @@ public record PaperBids(List<Line> lines) {
 
     /** The terms are empty if this client may not know them. */
     private record Offer(
-            int number, ResultRow row, LotInfo lot, Optional<ClosingTerms> terms, int paddle, long cents, boolean isRecorded) {
+            int number,
+            ResultRow row,
+            LotInfo lot,
+            Optional<ClosingTerms> terms,
+            int paddle,
+            long cents,
+            boolean isRecorded) {
         boolean isHeldByWinner() {
             return row.isSold() && row.hammer() != null && row.buyer().equals(row.hammerBuyer());
         }
 
         /** A claim lapses once the lot has another buyer at another price. A mistyped paddle leaves it standing. */
         Optional<WinnersClaim> claim() {
-            return isHeldByWinner() || row.isSold() && row.hammer() != null && row.priceCents() == row.hammer().priceCents() ? terms.flatMap(ClosingTerms::claim) : Optional.of(WinnersClaim.NONE);
+            return isHeldByWinner()
+                            || row.isSold()
+                                    && row.hammer() != null
+                                    && row.priceCents() == row.hammer().priceCents()
+                    ? terms.flatMap(ClosingTerms::claim)
+                    : Optional.of(WinnersClaim.NONE);
         }
 
         boolean isTooLate() {
@@ -89,7 +107,8 @@ public record PaperBids(List<Line> lines) {
 
         /** Whoever has sold a lot below its reserve has waived the reserve. */
         boolean isBelowReserve() {
-            return !row.isSold() && terms.filter(it -> cents < it.prices().reserveCents()).isPresent();
+            return !row.isSold()
+                    && terms.filter(it -> cents < it.prices().reserveCents()).isPresent();
         }
 
         long winnersMaximumCents() {
@@ -154,7 +173,9 @@ public record PaperBids(List<Line> lines) {
 
     /** Returns the highest of a lot's lines that compete, or null if no new one beats the result. */
     private static Offer best(List<Offer> ofLot, Ledger ledger) {
-        if (ofLot.stream().allMatch(offer -> offer.isRecorded || offer.isBelowStart() || offer.isTooLow() || offer.isBelowReserve())) {
+        if (ofLot.stream()
+                .allMatch(offer ->
+                        offer.isRecorded || offer.isBelowStart() || offer.isTooLow() || offer.isBelowReserve())) {
             return null;
         }
         List<SecondChances.Offer> ranking = ofLot.stream().anyMatch(Offer::isRecorded)
@@ -198,7 +219,14 @@ public record PaperBids(List<Line> lines) {
             throw new IllegalArgumentException("'" + amount + "' may be two amounts; give one, such as 1250 or 12.50");
         }
         long cents = notation.parse(amount, row.currency());
-        Offer offer = new Offer(number, row, lot, Optional.ofNullable(sale.closingTerms().get(lot.lot())), paddle, cents, recorded.contains(row, paddle, cents));
+        Offer offer = new Offer(
+                number,
+                row,
+                lot,
+                Optional.ofNullable(sale.closingTerms().get(lot.lot())),
+                paddle,
+                cents,
+                recorded.contains(row, paddle, cents));
         if (!offer.isRecorded) {
             requireClosed(offer);
             offer.correction(ledger); // The ledger may have an objection of its own.
@@ -263,7 +291,8 @@ public record PaperBids(List<Line> lines) {
         Optional<String> unknown = aboutTheTerms(offer, sale);
         unknown.ifPresent(doubts::add);
         if (offer.isHeldByWinner() && offer.isWinnersOwn(ledger)) {
-            doubts.add("Lot " + row.lot() + " already belongs to " + row.buyer().label() + ", who would bid against their own price.");
+            doubts.add("Lot " + row.lot() + " already belongs to " + row.buyer().label()
+                    + ", who would bid against their own price.");
         }
         if (!row.isSold()
                 && offer.cents >= CorrectionDoubts.EXTRA_ZERO * offer.lot.priceCents()
@@ -272,7 +301,14 @@ public record PaperBids(List<Line> lines) {
         }
         aboutTheCheckout(row, ledger).ifPresent(doubts::add);
         String instead = row.isSold() ? " instead of " + row.buyer().label() : "";
-        return new Line(offer.number, Effect.WINS, offer.words(ledger, notation) + " wins" + instead, doubts, change, null, unknown.isPresent());
+        return new Line(
+                offer.number,
+                Effect.WINS,
+                offer.words(ledger, notation) + " wins" + instead,
+                doubts,
+                change,
+                null,
+                unknown.isPresent());
     }
 
     private static Line answered(Offer offer, Ledger ledger, AmountNotation notation) {
@@ -281,11 +317,12 @@ public record PaperBids(List<Line> lines) {
         return new Line(
                 offer.number,
                 Effect.LOSES,
-                offer.words(ledger, notation) + " does not beat the maximum of " + row.buyer().label()
-                        + ", who now pays " + notation.billed(priceCents, row.currency()),
+                offer.words(ledger, notation) + " does not beat the maximum of "
+                        + row.buyer().label() + ", who now pays " + notation.billed(priceCents, row.currency()),
                 aboutTheCheckout(row, ledger).stream().toList(),
                 RecordedBids.asBid(offer.correction(ledger)).orElseThrow(),
-                ledger.changes().correct(row.saleId(), row.lot(), null, null, priceCents), false);
+                ledger.changes().correct(row.saleId(), row.lot(), null, null, priceCents),
+                false);
     }
 
     private static Optional<String> aboutTheCheckout(ResultRow row, Ledger ledger) {
@@ -299,18 +336,22 @@ public record PaperBids(List<Line> lines) {
         ResultRow row = offer.row;
         if (!row.isSold()) {
             return offer.terms.isEmpty() && Boolean.FALSE.equals(offer.lot.reserveMet())
-                    ? Optional.of("Lot " + row.lot() + " has a reserve that this bid may not reach; check your list of lots.")
+                    ? Optional.of(
+                            "Lot " + row.lot() + " has a reserve that this bid may not reach; check your list of lots.")
                     : Optional.empty();
         }
         String winner = row.buyer().label();
         if (!offer.isHeldByWinner() && offer.cents <= offer.winnersMaximumCents()) {
-            return Optional.of("Lot " + row.lot() + " was won with a maximum that beats this bid, and was then moved to "
-                    + winner + "; check whose maximum it was.");
+            return Optional.of(
+                    "Lot " + row.lot() + " was won with a maximum that beats this bid, and was then moved to " + winner
+                            + "; check whose maximum it was.");
         }
         return sale.takesMaximums() && offer.claim().isEmpty()
                 ? Optional.of("On lot " + row.lot() + ", " + winner
                         + " may have had a higher maximum or used the buy-now price, which "
-                        + (offer.terms.isEmpty() ? "only the sale's clerks can know" : "an earlier version has not kept")
+                        + (offer.terms.isEmpty()
+                                ? "only the sale's clerks can know"
+                                : "an earlier version has not kept")
                         + "; check with the guest.")
                 : Optional.empty();
     }

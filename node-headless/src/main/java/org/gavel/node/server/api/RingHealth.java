@@ -237,8 +237,8 @@ public final class RingHealth {
             return view.size() >= context.settings().founders()
                     ? "This cluster is new, and is still forming. Try again in a moment."
                     : "This cluster is new and has only " + view.size() + " of the "
-                    + context.settings().founders()
-                    + " nodes that it needs. If an event was held, switch its other machines on.";
+                            + context.settings().founders()
+                            + " nodes that it needs. If an event was held, switch its other machines on.";
         }
         if (isManagerWithQuorum()) {
             return null;

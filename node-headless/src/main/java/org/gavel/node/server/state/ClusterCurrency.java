@@ -17,10 +17,10 @@ import org.gavel.protocol.text.Currencies;
 import org.gavel.protocol.text.PlainText;
 
 /**
- * Decides in which currency an amount counts, before it enters a log. Whatever names no currency gets the cluster's, and
- * whatever names another is refused unless its sender has asked for that one. In a cluster without a currency, each sale
- * and item has the one that its prices name. A currency is stored in the spelling that is already in use, so that a
- * guest gets one bill for it.
+ * Decides in which currency an amount counts, before it enters a log. Whatever names no currency gets the cluster's,
+ * and whatever names another is refused unless its sender has asked for that one. In a cluster without a currency, each
+ * sale and item has the one that its prices name. A currency is stored in the spelling that is already in use, so that
+ * a guest gets one bill for it.
  *
  * <p>Each method throws a {@link RefusedException} with the code {@link RefusalCode#WRONG_CURRENCY}.
  */
@@ -42,7 +42,7 @@ public record ClusterCurrency(RingState ring) {
      * @param named the currency that stood beside its amounts, or an empty string
      */
     private String choose(String asked, String named) {
-        boolean isAnother = !asked.isEmpty() && !Currencies.isSpelling(asked, stated());
+        boolean isAnother = !asked.isEmpty() && !Currencies.isUsualSpelling(asked, stated());
         String currency = isAnother ? asked : stated();
         require(named, currency);
         String chosen = currency.isEmpty() ? named : currency;
@@ -108,7 +108,8 @@ public record ClusterCurrency(RingState ring) {
         }
         List<String> used = inUse().distinct().toList();
         boolean isOfSingle = ring.directory().auctions().stream()
-                .anyMatch(auction -> used.contains(Objects.requireNonNullElse(auction.assignment().currency(), "")));
+                .anyMatch(auction -> used.contains(
+                        Objects.requireNonNullElse(auction.assignment().currency(), "")));
         return used.size() == 1 && isOfSingle ? used.get(0) : "";
     }
 
@@ -141,6 +142,8 @@ public record ClusterCurrency(RingState ring) {
         String currency = charge.isAsked() || stated().isEmpty() ? choose(given, "") : choose("", given);
         // The client knows the spellings on a lab's bills better, because a clerk may have changed a sale's.
         return new Change.Charge(
-                charge.guest(), charge.title(), new Amount(charge.amount().cents(), stated().isEmpty() ? given : currency));
+                charge.guest(),
+                charge.title(),
+                new Amount(charge.amount().cents(), stated().isEmpty() ? given : currency));
     }
 }

@@ -28,6 +28,7 @@ class ListCurrencyTest {
         "StartPriceUSD, 20, $30, USD",
         "Startpreis in Euro, 20, 30, Euro",
         "Start price (US$), 20, 30, US$",
+        "Start price nu, 20, 30, ''",
         "MINIMUM BID, 20, 30, ''"
     })
     void shouldTakeTheCurrencyFromHeadersAndCells(String header, String first, String second, String currency)

@@ -89,7 +89,8 @@ class ListEncodingsTest {
     void shouldRecogniseAnotherAlphabet() throws Exception {
         String title = "Поездка на море и ужин на двоих в ресторане";
 
-        assertThat(LotsFile.read(saved(title + ";5", "windows-1251"), Hints.NONE).lots())
+        assertThat(LotsFile.read(saved(title + ";5", "windows-1251"), Hints.NONE)
+                        .lots())
                 .extracting(Lot::title)
                 .containsExactly(title);
     }

@@ -72,10 +72,12 @@ class OpenQuestionsTest {
 
     @Test
     void shouldReadThatRowAsTheUserSays() throws Exception {
-        assertThat(LotsFile.read(file(SECTIONS), Hints.NONE.with(LoneTitles.LOTS)).lots())
+        assertThat(LotsFile.read(file(SECTIONS), Hints.NONE.with(LoneTitles.LOTS))
+                        .lots())
                 .extracting(Lot::title)
                 .containsExactly("Bike", "Kitchen", "Pan");
-        assertThat(LotsFile.read(file(SECTIONS), Hints.NONE.with(LoneTitles.HEADINGS)).lots())
+        assertThat(LotsFile.read(file(SECTIONS), Hints.NONE.with(LoneTitles.HEADINGS))
+                        .lots())
                 .extracting(Lot::title)
                 .containsExactly("Bike", "Pan");
     }
@@ -89,10 +91,12 @@ class OpenQuestionsTest {
                 .hasMessageContaining("end each heading with a colon")
                 .hasMessageNotContaining("--lone-titles");
 
-        assertThat(ItemsFile.read(file("Lot;Title;Start price;ignore~1;Quilt;50;500"), note -> {}).items())
+        assertThat(ItemsFile.read(file("Lot;Title;Start price;ignore~1;Quilt;50;500"), note -> {})
+                        .items())
                 .extracting(Item::reserveCents)
                 .containsOnlyNulls();
-        assertThat(ItemsFile.read(file(SECTIONS.replace("Kitchen", "Kitchen:")), note -> {}).items())
+        assertThat(ItemsFile.read(file(SECTIONS.replace("Kitchen", "Kitchen:")), note -> {})
+                        .items())
                 .extracting(Item::title)
                 .containsExactly("Bike", "Pan");
     }

@@ -182,8 +182,10 @@ class RandomListsTest {
             String lineEnd = pick("\n", "\r\n");
             boolean quoteAll = random.nextInt(4) == 0;
             Locale locale = pick(Locale.US, Locale.GERMANY);
-            boolean dollars = columns.stream().anyMatch(column -> column.header().contains("$"));
-            String format = pick("%.2f", "%,.2f", "$%,.2f", dollars ? "%,.2f $" : "%,.2f €", dollars ? "USD %.2f" : "EUR %.2f");
+            boolean dollars =
+                    columns.stream().anyMatch(column -> column.header().contains("$"));
+            String format =
+                    pick("%.2f", "%,.2f", "$%,.2f", dollars ? "%,.2f $" : "%,.2f €", dollars ? "USD %.2f" : "EUR %.2f");
             StringBuilder text = new StringBuilder();
             for (List<Object> row : rows) {
                 text.append(row.stream()

@@ -97,7 +97,8 @@ class PartialListTest {
 
     @Test
     void shouldChangeAFixedPriceAndAQuantitySeparately() throws Exception {
-        assertThat(update("lot;title;fixed price\n3;Raffle;6").get(2).quantity()).isEqualTo(100);
+        assertThat(update("lot;title;fixed price\n3;Raffle;6").get(2).quantity())
+                .isEqualTo(100);
         assertThat(update("lot;title;quantity\n3;Raffle;80").get(2))
                 .extracting(SaleLot::fixedPriceCents, SaleLot::quantity)
                 .containsExactly(600L, 80);
@@ -119,5 +120,16 @@ class PartialListTest {
     @Test
     void shouldPreviewNoRemovalToSomebodyWhoIsNoClerk() throws Exception {
         assertThat(plan(house("ben"), "lot;title\n1;Quilt\n3;Raffle").changed()).isZero();
+    }
+
+    @Test
+    void shouldTurnAFixedPriceIntoAnAuctionOnlyForAnEmptyCell() throws Exception {
+        assertThatThrownBy(() -> plan(clerk, "lot;title;start price\n3;Raffle;12"))
+                .hasMessageContaining("'Fixed price'");
+
+        assertThat(update("lot;title;start price;fixed price\n3;Raffle;12;")
+                        .get(2)
+                        .hasFixedPrice())
+                .isFalse();
     }
 }

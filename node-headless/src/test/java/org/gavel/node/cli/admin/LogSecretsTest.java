@@ -74,7 +74,8 @@ class LogSecretsTest {
 
     @Test
     void shouldPrintTheResultOfASaleWithoutItsWinnersMaxima() throws IOException {
-        String result = "{\"record\":{\"sale\":{\"claims\":[{\"lot\":\"12\",\"maximumCents\":" + MAXIMUM_CENTS + "}]}}}";
+        String result =
+                "{\"record\":{\"sale\":{\"claims\":[{\"lot\":\"12\",\"maximumCents\":" + MAXIMUM_CENTS + "}]}}}";
         store(Uid.NOBODY, JsonFields.bytes(Json.object("type", "settle", "auctionId", "fair-1", "result", result)));
 
         assertThat(json()).contains("claims").doesNotContain("73519");

@@ -165,7 +165,7 @@ class ShellTest {
     void shouldTakeAnApostropheWithinAWordForALetter() {
         program.input = "bid lamp-3 1'250 --note O'Brien\nbid lamp-3 5 --note \"it's for us\"\nbid lamp-3 \"1 250,50 \u20ac\"\n";
         assertThat(program.run("client")).as("%s", program.err).isZero();
-        assertThat(program.house.asked).containsExactly("bid lamp-3 125000 O'Brien", "bid lamp-3 500 it's for us", "list", "bid lamp-3 125050 null");
+        assertThat(program.house.asked).containsExactly("bid lamp-3 125000 O'Brien", "bid lamp-3 500 it's for us", "bid lamp-3 125050 null in \u20ac");
     }
 
     /** As editors and spreadsheets save it. */

@@ -73,7 +73,13 @@ class AfterTheCloseTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"FORMAT_19, ₫, 375", "FORMAT_21, ₫, 400", "FORMAT_19, ¥, 400", "FORMAT_19, JPY, 400", "FORMAT_21, €, 375"})
+    @CsvSource({
+        "FORMAT_19, ₫, 375",
+        "FORMAT_21, ₫, 400",
+        "FORMAT_19, ¥, 400",
+        "FORMAT_19, JPY, 400",
+        "FORMAT_21, €, 375"
+    })
     void shouldRoundThePremiumAsWhenTheSaleWasHeld(RuleSet rules, String currency, long premiumCents)
             throws MalformedException {
         Ledger ledger = ledger(seenBy(SaleOnPaper.CLERK, sold(rules, currency)));

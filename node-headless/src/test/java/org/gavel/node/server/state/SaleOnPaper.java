@@ -38,7 +38,8 @@ final class SaleOnPaper {
     }
 
     SaleOnPaper(int lots, RuleSet rules, int premiumPermille, String currency) {
-        SaleTerms terms = new SaleTerms(SaleWay.SILENT, TimeUnit.HOURS.toMillis(9), 0, 0, premiumPermille, currency, Steps.USUAL);
+        SaleTerms terms =
+                new SaleTerms(SaleWay.SILENT, TimeUnit.HOURS.toMillis(9), 0, 0, premiumPermille, currency, Steps.USUAL);
         AuctionTerms auction = new AuctionTerms(
                 "fair-1", Item.ofSale("fair", "Fair", terms), CLERK, "Clara", TimeUnit.DAYS.toMillis(1), 0);
         JsonObject current = JsonParser.parseString(new String(AuctionCommand.open(auction), StandardCharsets.UTF_8))

@@ -14,6 +14,7 @@ import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.ledger.Amount;
+import org.gavel.protocol.text.Currencies;
 import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.NumberStyle;
 import org.junit.jupiter.api.Tag;
@@ -30,11 +31,11 @@ class LanguagesInBrowserTest extends SharedSale {
             const load = (name) => import(`/assets/${document.documentElement.dataset.version}/${name}.js`);
             const modules = Promise.all(["locale", "money", "text"].map(load));
             return modules.then(([{ locale }, { formatMoney, parseMoney, withPremium }, { splitVerbatim }]) =>
-              JSON.parse(arguments[0]).map(([{ currency, cents, billed }, decimals, numberStyle], index) => {
+              JSON.parse(arguments[0]).map(([{ currency, cents, billed }, decimals, numberStyle, spellings], index) => {
                 Object.assign(locale, { numberStyle, isForeign: false });
                 const [, text] = splitVerbatim(formatMoney(cents, { currency, decimals }, billed));
                 const total = withPremium(cents, { decimals, premiumPermille: index % 1001 });
-                return `${text} ${parseMoney(text, currency).cents} ${total}`;
+                return `${text} ${parseMoney(text, { currency, spellings }).cents} ${total}`;
               }));
             """;
     private static final String LOADED_LANGUAGES =
@@ -106,7 +107,10 @@ class LanguagesInBrowserTest extends SharedSale {
         String json = new Gson()
                 .toJson(samples.stream()
                         .map(one -> List.of(
-                                one, Money.decimals(one.currency()), NumberStyle.of(Locale.forLanguageTag(one.tag()))))
+                                one,
+                                Money.decimals(one.currency()),
+                                NumberStyle.of(Locale.forLanguageTag(one.tag())),
+                                Currencies.spellings(one.currency())))
                         .toList());
         page.follow(venue.east.url());
         List<?> ofPage = (List<?>) page.script(WRITE_AND_READ, json);

@@ -28,6 +28,7 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.ledger.SingleAuctions;
+import org.gavel.protocol.text.Currencies;
 import org.gavel.protocol.text.SaleTitles;
 import org.gavel.protocol.text.TypedAmount;
 import org.gavel.protocol.web.WebDirectory;
@@ -95,6 +96,7 @@ public final class LedgerReader {
 
     /** Is null until the first reading, too. */
     private LabCurrency labCurrency;
+
     private boolean isLab;
 
     private WebDirectory lastDirectory = WebDirectory.EMPTY;
@@ -138,10 +140,26 @@ public final class LedgerReader {
         if (change instanceof Change.Charge charge && !charge.isAsked() && isLab && last != null) {
             // A lab has no currency that its manager could give the charge, so the bills decide.
             Amount typed = charge.amount();
-            String currency = last.changes().currencyOf(charge.guest(), new TypedAmount(typed.cents(), typed.currency()));
+            String currency =
+                    last.changes().currencyOf(charge.guest(), new TypedAmount(typed.cents(), typed.currency()));
             return new Change.Charge(charge.guest(), charge.title(), new Amount(typed.cents(), currency));
         }
-        return labCurrency == null ? change : labCurrency.toStore(change);
+        Change spelt = change instanceof Change.Charge charge && charge.isAsked() && last != null
+                ? inUsualSpelling(charge)
+                : change;
+        return labCurrency == null ? spelt : labCurrency.toStore(spelt);
+    }
+
+    /** Keeps a charge in 'TL' on the bill that is in '₺'. */
+    private Change inUsualSpelling(Change.Charge charge) {
+        return last.currencies().stream()
+                .filter(used -> Currencies.areSame(used, charge.amount().currency()))
+                .findFirst()
+                .map(used -> new Change.Charge(
+                        charge.guest(),
+                        charge.title(),
+                        new Amount(charge.amount().cents(), used)))
+                .orElse(charge);
     }
 
     /** Reads a ledger that has at least this many entries. A deposed manager or a read-only node may have fewer. */

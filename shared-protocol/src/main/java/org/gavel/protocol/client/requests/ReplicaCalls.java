@@ -68,8 +68,8 @@ public final class ReplicaCalls {
         try {
             return Optional.of(AuctionSnapshot.fromBytes(state.snapshot().getBytes(StandardCharsets.UTF_8)))
                     .filter(snapshot -> snapshot.sale() != null)
-                    .map(snapshot ->
-                            SaleInfo.of(snapshot, state.index(), snapshot.timeMs(), bidder, host.operators(), new LotInfoCache()));
+                    .map(snapshot -> SaleInfo.of(
+                            snapshot, state.index(), snapshot.timeMs(), bidder, host.operators(), new LotInfoCache()));
         } catch (MalformedException e) {
             return Optional.empty(); // No replica sent a snapshot.
         }

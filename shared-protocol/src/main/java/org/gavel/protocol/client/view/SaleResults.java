@@ -54,7 +54,7 @@ public final class SaleResults {
                         .map(one -> bidder(id, one.uid(), one.paddle(), one.name()))
                         .toList(),
                 sale.lots().stream().flatMap(lot -> rows(id, lot, lots)).toList(),
- !sale.rules().includes(RuleSet.FORMAT_21) && !Currencies.wasWhole(sale.currency()));
+                !sale.rules().includes(RuleSet.FORMAT_21) && !Currencies.wasWhole(sale.currency()));
     }
 
     /** Each purchase at a fixed price is a sold lot of its own, and the purchases stand for the listed lot. */

@@ -56,13 +56,31 @@ public sealed interface DirectoryCommand extends RingCommand {
         /** Returns the same start with the item that an external catalogue has for it. */
         public Start withRow(Item found) {
             return new Start(
-                    itemId, requestId, seller, sellerName, durationMs, startPriceCents, reserveCents, sale, found, currency);
+                    itemId,
+                    requestId,
+                    seller,
+                    sellerName,
+                    durationMs,
+                    startPriceCents,
+                    reserveCents,
+                    sale,
+                    found,
+                    currency);
         }
 
         /** Returns the same start with another currency, and with another sale or none. */
         public Start in(String otherCurrency, Item otherSale) {
             return new Start(
-                    itemId, requestId, seller, sellerName, durationMs, startPriceCents, reserveCents, otherSale, row, otherCurrency);
+                    itemId,
+                    requestId,
+                    seller,
+                    sellerName,
+                    durationMs,
+                    startPriceCents,
+                    reserveCents,
+                    otherSale,
+                    row,
+                    otherCurrency);
         }
     }
 
