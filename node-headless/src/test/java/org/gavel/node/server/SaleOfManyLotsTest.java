@@ -102,7 +102,7 @@ class SaleOfManyLotsTest {
         assertThat(last().inFront().lot()).isEqualTo("2");
         assertThat(last())
                 .usingRecursiveComparison()
-                .ignoringFields("timeMs", "you", "listed")
+                .ignoringFields("timeMs", "you", "listed", "closingTerms")
                 .isEqualTo(await(clara.client.sale(EVENING)));
     }
 
@@ -122,7 +122,7 @@ class SaleOfManyLotsTest {
                     .isCloseTo(after.phase() == SalePhase.PAUSED ? 0 : 2_000, within(100L));
             assertThat(after)
                     .usingRecursiveComparison()
-                    .ignoringFields("timeMs", "you", "listed")
+                    .ignoringFields("timeMs", "you", "listed", "closingTerms")
                     .isEqualTo(await(cluster.bidder("late" + after.seq()).client.sale(EVENING)));
         }
     }

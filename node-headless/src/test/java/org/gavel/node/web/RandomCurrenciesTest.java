@@ -49,7 +49,7 @@ class RandomCurrenciesTest {
             "bid lamp-2 ? --yes",
             "clerk fair-1 #1 5 ?",
             "clerk fair-1 correct 3 price ?",
-            "edit fair-1/2 --start-price ? --yes",
+            "event lot fair-1 --lot 2 --start-price ? --yes",
             "item add Mug --start-price ?",
             "item edit globe --start-price ? --reserve ?",
             "item import LIST",
@@ -152,7 +152,7 @@ class RandomCurrenciesTest {
 
     private int run(String command) {
         program.err.clear();
-        if (command.matches("(event|edit) .*") || random.nextBoolean()) {
+        if (command.startsWith("event") || random.nextBoolean()) {
             return program.run((command + " --as clara").split(" "));
         }
         program.input = command.replace("#", "'#").replaceAll("'#\\d", "$0'");
