@@ -303,15 +303,15 @@ class CommandsTest {
         "start lamp --duration=1 hour 30 minutes     | lamp 5400000 null null",
         "start --start-price 20 125                  | 125 60000 2000 null",
         "start --duration 1h 30                      | 30 3600000 null null",
-        "start lamp --start-price 1 250 --reserve EUR 2 500,50 | lamp 60000 125000 250050",
-        "start --reserve 80 kr. lamp                 | lamp 60000 null 8000",
+        "start lamp --start-price 1 250 --reserve EUR 2 500,50 | lamp 60000 125000 250050 EUR",
+        "start --reserve 80 kr. lamp                 | lamp 60000 null 8000 kr.",
         "start lamp --duration '2 min' --reserve '80' | lamp 120000 null 8000",
     })
     void shouldReadValuesThatTheShellTookApart(String line, String request) {
         assertThat(program.run(line.split(" +"))).as("%s", program.err).isZero();
         String[] parts = request.split(" ");
         assertThat(program.house.asked).containsExactly("start StartRequest[itemId=" + parts[0] + ", durationMs=" + parts[1] + ", sellerName=" + IdentityFile.defaultName()
-                + ", startPriceCents=" + parts[2] + ", reserveCents=" + parts[3] + ", houseSells=" + line.contains("--house") + ", currency=null]", "status");
+                + ", startPriceCents=" + parts[2] + ", reserveCents=" + parts[3] + ", houseSells=" + line.contains("--house") + ", currency=" + (parts.length > 4 ? parts[4] : null) + "]", "status");
     }
 
     @Test
@@ -326,9 +326,10 @@ class CommandsTest {
         assertThat(program.run("bid", "lamp-3", "1", "250,50", "\u20ac", "--note", "2 of 3")).as("%s", program.err).isZero();
         assertThat(program.run("bid", "lamp-3", "CHF", "1'250.-")).as("%s", program.err).isZero();
         assertThat(program.house.asked).containsExactly("bid lamp-3 125050 2 of 3 in \u20ac", "bid lamp-3 125000 null in CHF");
-        assertThat(program.run("bid", "lamp-3", "125", "lamps")).isEqualTo(2);
+        assertThat(program.run("bid", "lamp-3", "125", "lamps")).isZero();
+        assertThat(program.house.asked).as("the node judges the word").endsWith("bid lamp-3 12500 null in lamps");
         assertThat(program.run("bid", "lamp-3", "1.250")).isEqualTo(2);
-        assertThat(program.err).satisfiesExactly(line -> assertThat(line).contains("'lamps' is an unexpected argument"), line -> assertThat(line).contains("type 1250 or 1.25"));
+        assertThat(program.err).satisfiesExactly(line -> assertThat(line).contains("type 1250 or 1.25"));
     }
 
     @Test

@@ -246,7 +246,7 @@ class LedgerCommandsTest {
         succeed("checkout 47 --paid cash");
         succeed("correct evening-1/1 --void");
         succeed("charge 47 16 Dinner");
-        assertBill("checkout 47 --paid cash --amount 20", 1_600, -3_000, true);
+        assertBill("checkout 47 --paid cash --amount 20 --yes", 1_600, -3_000, true);
 
         assertThat(run("checkout 47 --paid cash --amount 31")).isEqualTo(4);
         assertThat(program.err.toString()).contains("refund of only 30.00 EUR");
@@ -254,7 +254,7 @@ class LedgerCommandsTest {
         succeed("charge 47 500 Tea --currency JPY");
         assertThat(run("checkout 47 --paid cash --amount 10")).isEqualTo(4);
         succeed("checkout 47 --paid cash --amount 200 --currency JPY");
-        assertThat(json("checkout 47 --paid cash --amount 30 --currency EUR"))
+        assertThat(json("checkout 47 --paid cash --amount 30 --currency EUR --yes"))
                 .extracting(bill -> bill.get("dueCents").getAsLong())
                 .containsExactly(0L, 30_000L);
     }

@@ -55,8 +55,8 @@ class SaleChangesInBrowserTest {
             page.awaitText("Outbid on Teapot");
 
             venue.assertCleanConsole();
-            // A request for the history that is on its way when the sale is cancelled finds no sale.
-            venue.expectStatus(404, "/sales/" + sale + "/lots/1/history");
+            // A request for the lot or its history that is on its way when the sale is cancelled finds no sale.
+            venue.expectStatus(404, "/sales/" + sale + "/lots/1");
             await(cluster.clerk().cancelSale(sale, "a false start"));
             page.awaitText("This lot is not on sale");
             page.awaitNoText("Teapot");
