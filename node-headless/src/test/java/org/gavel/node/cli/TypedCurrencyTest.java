@@ -256,4 +256,26 @@ class TypedCurrencyTest {
         assertThat(desk.run("checkout 4 --json").lines()).hasSize(2);
         assertThat(desk.run("checkout 4 --json")).contains("\"owedCents\":5000", "\"currency\":\"EGP\"");
     }
+
+    @Test
+    void shouldNotTakeAPaymentInTheCurrencyOfAnotherGuest() {
+        desk.run("event set --currency ₺");
+        desk.run("guests 4 Deniz");
+        desk.run("guests 5 Eda");
+        desk.run("charge 4 140 Tea");
+        desk.run("charge 5 20 Postcard --currency USD");
+
+        assertThat(desk.run(ExitCode.USAGE, "checkout 4 --paid cash --amount $10 --yes"))
+                .contains("is not in ₺");
+    }
+
+    @Test
+    void shouldNotAddAListWithACurrencyToASaleWithoutOne() throws IOException {
+        Files.writeString(folder.resolve("more.csv"), "lot,title,start price\n2,Rug,$20\n");
+        desk.run("sell @lots.csv --way silent --each 1h --name fair");
+
+        assertThat(desk.run(ExitCode.USAGE, "sell @more.csv --into fair-1")).contains("the sale has no currency");
+        desk.run("clerk fair-1 currency $");
+        desk.run("sell @more.csv --into fair-1");
+    }
 }

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import org.gavel.protocol.text.Currencies;
+import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -48,8 +49,14 @@ public final class NamedCurrency {
     public static byte[] checked(byte[] command, String currency) {
         Optional<String> objection;
         try {
-            objection = Currencies.objection(
-                    JsonFields.parse(command, "the command").text(NAMED, TEXT_CHARS_MAX), currency);
+            JsonFields fields = JsonFields.parse(command, "the command");
+            String named = fields.text(NAMED, TEXT_CHARS_MAX);
+            boolean isList = SaleAction.LOTS.word().equals(fields.textOr("type", TEXT_CHARS_MAX, ""));
+            // A sale without a currency would otherwise add up lists in several.
+            objection = isList && currency.isBlank()
+                    ? Optional.of(PlainText.line("these prices are in " + named + ", but the sale has no currency; give"
+                            + " it one with the clerk's command 'currency', or write the numbers alone"))
+                    : Currencies.objection(named, currency);
         } catch (MalformedException e) {
             objection = Optional.of("the currency cannot be read");
         }

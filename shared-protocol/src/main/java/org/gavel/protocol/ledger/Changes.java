@@ -204,12 +204,14 @@ public final class Changes {
      */
     public String currencyOf(Bidder guest, TypedAmount amount) {
         List<Bill> bills = ledger.guest(guest).map(ledger::bills).orElse(List.of());
-        Optional<String> spelt = Stream.concat(bills.stream().map(Bill::currency), ledger.currencies().stream())
+        Optional<String> spelt = (bills.isEmpty()
+                        ? ledger.currencies().stream()
+                        : bills.stream().map(Bill::currency))
                 .filter(used -> !used.isEmpty() && Currencies.isSpelling(amount.currency(), used))
                 .findFirst();
         String currency = spelt.orElseGet(() -> onlyCurrency(bills));
         requireCurrency(amount, currency);
-        return currency.isEmpty() ? amount.currency() : currency;
+        return currency;
     }
 
     private String onlyCurrency(List<Bill> bills) {

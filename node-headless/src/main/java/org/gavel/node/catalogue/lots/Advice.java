@@ -39,7 +39,7 @@ public enum Advice {
         return switch (this) {
             case OPTIONS ->
                 "save it as UTF-8, or name its encoding, such as --encoding MacRoman (a Mac), windows-1250"
-                        + " (Central Europe) or windows-1254 (Turkish)";
+                        + " (Central Europe), windows-1254 (Turkish) or MacTurkish";
             case MENUS -> "choose another encoding";
             case FILE -> "save it as UTF-8";
         };

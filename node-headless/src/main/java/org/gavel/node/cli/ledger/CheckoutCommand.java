@@ -190,7 +190,7 @@ public final class CheckoutCommand extends EntryCommand {
     private Bill billInCurrency(Ledger ledger, Guest guest) {
         return ledger.bills(guest).stream()
                 .filter(bill -> Currencies.isSpelling(currency, bill.currency()))
-                .findFirst()
+                .min(Comparator.comparing(bill -> !bill.currency().equalsIgnoreCase(currency)))
                 .orElseThrow(() -> new CliException(
                         ExitCode.REFUSED, guest.label() + " has no bill in " + currency + "; leave out --currency"));
     }

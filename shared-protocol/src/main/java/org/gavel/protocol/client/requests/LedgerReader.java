@@ -142,7 +142,8 @@ public final class LedgerReader {
             Amount typed = charge.amount();
             String currency =
                     last.changes().currencyOf(charge.guest(), new TypedAmount(typed.cents(), typed.currency()));
-            return new Change.Charge(charge.guest(), charge.title(), new Amount(typed.cents(), currency));
+            return new Change.Charge(
+                    charge.guest(), charge.title(), currency.isEmpty() ? typed : new Amount(typed.cents(), currency));
         }
         Change spelt = change instanceof Change.Charge charge && charge.isAsked() && last != null
                 ? inUsualSpelling(charge)
