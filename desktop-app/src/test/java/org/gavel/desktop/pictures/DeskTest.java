@@ -171,12 +171,12 @@ class DeskTest {
     void shouldEnterThePaperSheetsTogether() {
         openResults();
         studio.press("results-paper-bids");
-        robot.write("1 5 55\n2 4 20\n3 4 20", 0);
+        robot.write("1 5 55\n2 9 20\n3 4 20", 0);
         studio.awaitText("#paper-bids", "Line 3: the sale has no lot 3");
         robot.eraseText(6);
         studio.awaitText("#paper-bids", "does not beat €60.00 by Ada (4)");
         studio.press(Ids.yes("paper-bids"));
-        studio.awaitText("#paper-bids-doubts", "Ada (5) may have had a higher maximum");
+        studio.awaitText("#paper-bids-doubts", "Paddle 9 has neither a name nor a bid");
         robot.type(KeyCode.ESCAPE);
         studio.awaitText("#paper-bids", "does not beat €60.00 by Ada (4)");
         studio.press(Ids.yes("paper-bids"));
@@ -185,7 +185,7 @@ class DeskTest {
         studio.awaitText("#" + Ids.Sale.RESULTS, "€15 to Ada (5)");
         assertThat(studio.answer(house.ledger()).bills())
                 .extracting(Bill::totalCents)
-                .containsExactly(80_00L);
+                .containsExactlyInAnyOrder(60_00L, 20_00L);
     }
 
     @Test
