@@ -10,7 +10,8 @@
   <description>A fault-tolerant auction house for the machines of a LAN</description>
 
   <modules>
-    <module>shared-protocol</module>
+    <module>shared-protocol/stack</module>
+    <module>shared-protocol/auction</module>
     <module>node-headless</module>
     <module>desktop-app</module>
   </modules>
@@ -32,8 +33,9 @@
     <gavel.forkTimeoutSeconds>3600</gavel.forkTimeoutSeconds>
     <!-- Tests and the programs that they start get this folder in place of the user's home. -->
     <gavel.testHome>${project.build.directory}/home</gavel.testHome>
-    <!-- Every module compiles these with its tests. -->
-    <gavel.fixtures>${project.basedir}/../shared-protocol/src/fixtures/java</gavel.fixtures>
+    <!-- Every module compiles these with its tests. The stack has only its own. -->
+    <gavel.stackFixtures>${maven.multiModuleProjectDirectory}/shared-protocol/stack/src/fixtures/java</gavel.stackFixtures>
+    <gavel.auctionFixtures>${maven.multiModuleProjectDirectory}/shared-protocol/auction/src/fixtures/java</gavel.auctionFixtures>
 
     <!-- The two runnable jars carry their libraries' licences here, and the packages copy them. -->
     <licences.folder>${project.build.outputDirectory}/META-INF/licences</licences.folder>
@@ -73,7 +75,8 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>org.gavel</groupId><artifactId>shared-protocol</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gavel</groupId><artifactId>protocol-stack</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gavel</groupId><artifactId>protocol-auction</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gavel</groupId><artifactId>node-headless</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>${gson.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
@@ -139,7 +142,7 @@
             <executions>
               <execution>
                 <goals><goal>add-test-source</goal></goals>
-                <configuration><sources><source>${gavel.fixtures}</source></sources></configuration>
+                <configuration><sources><source>${gavel.stackFixtures}</source><source>${gavel.auctionFixtures}</source></sources></configuration>
               </execution>
             </executions>
           </plugin>
@@ -335,7 +338,7 @@
           <configuration>
             <java>
               <!-- The scan stays out of 'target', which a build may be changing at the same time. -->
-              <includes><include>*/src/**/*.java</include><include>*/packaging/**/*.java</include><include>docs/**/*.java</include></includes>
+              <includes><include>*/src/**/*.java</include><include>shared-protocol/*/src/**/*.java</include><include>*/packaging/**/*.java</include><include>docs/**/*.java</include></includes>
               <palantirJavaFormat><version>2.71.0</version><formatJavadoc>true</formatJavadoc></palantirJavaFormat>
             </java>
           </configuration>

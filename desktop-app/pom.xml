@@ -32,7 +32,8 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>org.gavel</groupId><artifactId>shared-protocol</artifactId></dependency>
+    <dependency><groupId>org.gavel</groupId><artifactId>protocol-stack</artifactId></dependency>
+    <dependency><groupId>org.gavel</groupId><artifactId>protocol-auction</artifactId></dependency>
     <dependency><groupId>org.gavel</groupId><artifactId>node-headless</artifactId></dependency>
     <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId></dependency>
     <dependency><groupId>org.openjfx</groupId><artifactId>javafx-fxml</artifactId></dependency>

@@ -8,7 +8,8 @@
   <description>The server node, the terminal client, the demo and the benchmark</description>
 
   <dependencies>
-    <dependency><groupId>org.gavel</groupId><artifactId>shared-protocol</artifactId></dependency>
+    <dependency><groupId>org.gavel</groupId><artifactId>protocol-stack</artifactId></dependency>
+    <dependency><groupId>org.gavel</groupId><artifactId>protocol-auction</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>

@@ -7,7 +7,7 @@ import { shown, speak } from "./catalogue.js";
 test.beforeEach(() => speak("en"));
 
 // The Java class Money passes the same examples.
-const table = "../../../shared-protocol/src/test/resources/org/gavel/protocol/text/amounts.json";
+const table = "../../../shared-protocol/auction/src/test/resources/org/gavel/protocol/money/amounts.json";
 const examples = JSON.parse(readFileSync(new URL(table, import.meta.url), "utf8"));
 
 /** @param {string} currency */

@@ -8,7 +8,7 @@ import { speak } from "./catalogue.js";
 test.beforeEach(() => speak("en"));
 
 // The Java classes Names and Categories pass the same examples.
-const table = "../../../shared-protocol/src/test/resources/org/gavel/protocol/text/names.json";
+const table = "../../../shared-protocol/auction/src/test/resources/org/gavel/protocol/notation/names.json";
 const examples = JSON.parse(readFileSync(new URL(table, import.meta.url), "utf8"));
 const filters = (categories) => categoriesOf(categories.map((category) => ({ category })));
 

@@ -105,7 +105,7 @@ class DesktopArchitectureTest {
     @Test
     void shouldNameEachClassOnceInAllModules() throws IOException {
         List<String> names = new ArrayList<>();
-        for (String module : List.of("shared-protocol", "node-headless", "desktop-app")) {
+        for (String module : List.of("shared-protocol/stack", "shared-protocol/auction", "node-headless", "desktop-app")) {
             try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
                 files.map(file -> file.getFileName().toString()).filter(name -> name.matches("[A-Z].*\\.java")).forEach(names::add);
             }

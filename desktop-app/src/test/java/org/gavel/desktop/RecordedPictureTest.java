@@ -26,7 +26,7 @@ import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.SaveDialog;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -60,7 +60,7 @@ class ArchitectureTest {
     @Test
     void shouldFindTheClassesThatItJudges() {
         assertThat(CLASSES.contain("org.gavel.protocol.wire.Message")).isTrue();
-        assertThat(CLASSES.contain("org.gavel.node.server.replication.StateMachine")).isTrue();
+        assertThat(CLASSES.contain("org.gavel.protocol.replication.StateMachine")).isTrue();
         assertThat(CLASSES.stream().filter(BELOW_HOST).count()).isGreaterThan(50);
     }
 
@@ -150,7 +150,7 @@ class ArchitectureTest {
         Pattern money = Pattern.compile(".*\\.(auction|ledger|web)(\\..*)?");
         Map<JavaClass, String> paths = new HashMap<>();
         CLASSES.stream().filter(c -> ring.matcher(c.getPackageName()).matches()).forEach(c -> paths.put(c, c.getName()));
-        assertThat(paths.values()).contains(PROTOCOL + "discovery.Discovery", "org.gavel.node.server.membership.RingNode");
+        assertThat(paths.values()).contains(PROTOCOL + "discovery.Discovery", "org.gavel.protocol.membership.RingNode");
         for (Deque<JavaClass> toVisit = new ArrayDeque<>(paths.keySet()); !toVisit.isEmpty();) {
             JavaClass from = toVisit.remove();
             assertThat(from.getPackageName()).as(paths.get(from)).doesNotMatch(money);
@@ -273,7 +273,7 @@ class ArchitectureTest {
     private static List<Path> sourceRoots() {
         Path module = Path.of("").toAbsolutePath();
         Path house = Files.isDirectory(module.resolve("shared-protocol")) ? module : module.getParent();
-        return Stream.of("shared-protocol", "node-headless", "desktop-app").map(m -> house.resolve(m).resolve("src/main/java"))
+        return Stream.of("shared-protocol/stack", "shared-protocol/auction", "node-headless", "desktop-app").map(m -> house.resolve(m).resolve("src/main/java"))
                 .filter(Files::isDirectory).toList();
     }
 

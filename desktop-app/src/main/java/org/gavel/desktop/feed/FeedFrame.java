@@ -1,7 +1,7 @@
 package org.gavel.desktop.feed;
 
 import java.util.List;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /**
  * What a feed has gathered since it was asked last: the newest of every node, and a bounded batch of events.

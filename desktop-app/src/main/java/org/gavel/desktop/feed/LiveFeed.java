@@ -28,11 +28,11 @@ import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
 import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.WatchListener;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.ClusterKey;
 import org.gavel.protocol.seal.Operators;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** A real cluster: a watcher and a client of its own, each on its own thread, and the nodes that were started from here. */
 public final class LiveFeed implements ClusterFeed {

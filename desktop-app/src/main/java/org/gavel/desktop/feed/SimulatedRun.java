@@ -24,8 +24,8 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.WatchListener;
+import org.gavel.protocol.trace.TraceEvent;
 
 /**
  * A simulated cluster with the app's watcher and clients in it. The seed and the actions of a {@link RunScript}

@@ -3,8 +3,8 @@ package org.gavel.desktop.feed;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.gavel.protocol.client.KeptDownNode;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.client.status.KeptDownNode;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.wire.InjectedFault;
 

@@ -12,10 +12,10 @@ import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.feed.UnheardNodes;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
-import org.gavel.protocol.monitor.GroupReport;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.Replicas;
 import org.gavel.protocol.monitor.StatusReports;
+import org.gavel.protocol.replication.GroupReport;
+import org.gavel.protocol.replication.Replicas;
 
 /**
  * Adds the ring's members and the auctions' voters that were already off when the app opened. They never sent the app a

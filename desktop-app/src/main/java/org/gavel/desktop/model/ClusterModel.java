@@ -14,15 +14,22 @@ import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.NodeCommands;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.feed.NodeReport;
+import org.gavel.desktop.model.banner.Banner;
+import org.gavel.desktop.model.election.ElectionHistory;
+import org.gavel.desktop.model.election.ElectionScene;
+import org.gavel.desktop.model.election.ElectionSource;
 import org.gavel.desktop.model.election.ElectionTracker;
+import org.gavel.desktop.model.election.ElectionsView;
+import org.gavel.desktop.model.log.LogCell;
+import org.gavel.desktop.model.log.LogCells;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.NodeStatus.LogStatus;
-import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.trace.TraceEvent;
 
 /**
  * Makes of what a feed has gathered what the window shows. Knows no control and no clock but the feed's; single-threaded, on the pump's

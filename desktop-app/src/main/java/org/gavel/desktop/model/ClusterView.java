@@ -4,14 +4,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.gavel.desktop.feed.Market;
+import org.gavel.desktop.model.banner.Banner;
 import org.gavel.desktop.model.election.ElectionScript;
+import org.gavel.desktop.model.election.ElectionsView;
 import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.client.status.GroupState;
 import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.Beliefs;
 import org.gavel.protocol.monitor.NodePresence;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /**
  * Everything that the window shows of the cluster at one moment; immutable.

@@ -79,7 +79,7 @@ public final class InjectedFaults {
     }
 
     /** Returns whether a one-way partition drops what these nodes send. */
-    boolean isMuted(List<Uid> side) {
+    public boolean isMuted(List<Uid> side) {
         return end(Kind.MUTE, Kind.DEAF).stream().map(NodeView::uid).anyMatch(side::contains);
     }
 

@@ -5,11 +5,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.gavel.desktop.feed.NodePower;
+import org.gavel.desktop.model.log.LogCell;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.GroupReport;
 import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.StatusReports;
+import org.gavel.protocol.replication.GroupReport;
 import org.gavel.protocol.wire.InjectedFault;
 
 /**
@@ -75,7 +76,7 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHe
     }
 
     /** Returns the nodes with one entry for each auction that they serve, since those of an event serve several. */
-    static List<NodeView> perAuction(List<NodeView> nodes) {
+    public static List<NodeView> perAuction(List<NodeView> nodes) {
         if (nodes.stream().allMatch(node -> node.status.details() == null || node.status.details().otherAuctions() == null)) {
             return nodes;
         }
@@ -128,7 +129,7 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHe
     }
 
     /** Returns whether it has heard a later heartbeat of that node than the app has, and still hears it. */
-    boolean vouchesFor(NodeView other) {
+    public boolean vouchesFor(NodeView other) {
         return status.lastHeardMs() != null && status.lastHeardMs().stream().anyMatch(heard -> heard.uid().equals(other.status.uid()) && heard.ageMs() >= 0
             && !ClusterModel.isOverdue(other.status, heard.ageMs()) && heard.ageMs() + seenMsAgo < other.seenMsAgo - ClusterModel.heartbeatMs(other.status) / 2);
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.gavel.desktop.model.banner.Banner;
 import org.gavel.protocol.monitor.AccountWords;
 
 /** Announces the groups that lack a quorum. The auctions come first, because bids do not need the manager. */

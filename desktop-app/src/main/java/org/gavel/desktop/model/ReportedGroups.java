@@ -15,9 +15,9 @@ import org.gavel.desktop.model.election.Office;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.Beliefs;
-import org.gavel.protocol.monitor.GroupReport;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.StatusReports;
+import org.gavel.protocol.replication.GroupReport;
 
 /** Sorts the nodes' statuses into the reports of each group. */
 final class ReportedGroups {

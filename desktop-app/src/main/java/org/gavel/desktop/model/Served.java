@@ -9,12 +9,12 @@ import org.gavel.protocol.monitor.NodeStatus;
  *
  * @param group 0 where the node does not say it
  */
-record Served(String auctionId, long group) {
-    static Served by(NodeStatus status) {
+public record Served(String auctionId, long group) {
+    public static Served by(NodeStatus status) {
         return new Served(status.auctionId(), NodeReport.auctionGroup(status));
     }
 
-    boolean isThatOf(AuctionInfo info) {
+    public boolean isThatOf(AuctionInfo info) {
         return auctionId.equals(info.auctionId()) && (group == 0 || group == info.group());
     }
 }

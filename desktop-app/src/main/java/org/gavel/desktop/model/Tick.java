@@ -1,7 +1,7 @@
 package org.gavel.desktop.model;
 
 import java.util.List;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /**
  * What the pump hands over, at most 20 times a second.

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.gavel.desktop.feed.NodeReport;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.wire.FailureCause;
 
 /**

@@ -14,8 +14,8 @@ import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.ElectionSource;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.election.ElectionSource;
 import org.gavel.desktop.model.replay.ReplayControls;
 
 /**

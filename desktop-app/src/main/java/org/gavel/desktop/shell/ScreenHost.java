@@ -13,7 +13,7 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
-import org.gavel.desktop.model.UserFaults;
+import org.gavel.desktop.model.faults.UserFaults;
 import org.gavel.desktop.shell.bars.Bars;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;

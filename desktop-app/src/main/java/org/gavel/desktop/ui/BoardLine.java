@@ -1,6 +1,6 @@
 package org.gavel.desktop.ui;
 
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 
 /**
  * A summary of one auction, for screens that show auctions beside something else.

@@ -15,19 +15,19 @@ import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.PhoneStatus;
 import org.gavel.desktop.model.Tick;
-import org.gavel.desktop.model.UserFaults;
 import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.KnownEvent;
+import org.gavel.desktop.model.faults.UserFaults;
+import org.gavel.desktop.model.phones.PhoneStatus;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.notation.SaleTitles;
 import org.gavel.protocol.text.PlainText;
-import org.gavel.protocol.text.SaleTitles;
 
 /** What a screen may ask of the window. Called on the FX thread only. */
 public interface Desk {

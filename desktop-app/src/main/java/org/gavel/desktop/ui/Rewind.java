@@ -1,7 +1,7 @@
 package org.gavel.desktop.ui;
 
 import javafx.beans.property.ReadOnlyObjectProperty;
-import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.model.replay.Recorder;
 
 /** Replays what the app has recorded, while the live feed continues in the background. */

@@ -7,7 +7,7 @@ import java.util.stream.LongStream;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 import org.junit.jupiter.api.Test;
 
 class FeedBufferTest {

@@ -17,11 +17,11 @@ import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
 import java.util.zip.GZIPInputStream;
 import org.gavel.node.server.recovery.StoredEvent;
-import org.gavel.node.server.replication.SnapshotImage;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.JournalChange;
 import org.gavel.protocol.host.disk.JournalReader;
 import org.gavel.protocol.host.disk.StoreContents;
+import org.gavel.protocol.replication.SnapshotImage;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 

@@ -6,7 +6,7 @@ import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
-import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.client.status.GroupState;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.monitor.Remedy;
 import org.junit.jupiter.api.Tag;

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.feed.NodePower;
+import org.gavel.desktop.model.banner.Banner;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.gavel.desktop.feed.AppClock;
+import org.gavel.desktop.model.election.ElectionSource;
 import org.gavel.desktop.model.replay.Recorder;
 import org.gavel.desktop.model.replay.ReplayFeed;
 import org.gavel.desktop.testing.WatchedWorld;

@@ -13,7 +13,7 @@ import org.gavel.node.catalogue.merge.LotPart;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.SaleInfo;
-import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.money.AmountNotation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,7 @@
 package org.gavel.desktop.testing;
 
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** A large ring that never rests: heartbeats of all its nodes, spread over their period, and the events of an election without end. */
 public final class Crowd {

@@ -14,7 +14,7 @@ import javafx.beans.property.SimpleObjectProperty;
 import javafx.scene.Node;
 import javafx.scene.Scene;
 import javafx.scene.layout.StackPane;
-import org.gavel.desktop.model.PhoneStatus;
+import org.gavel.desktop.model.phones.PhoneStatus;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Feeds;
 import org.gavel.desktop.ui.FileChoice;

@@ -16,7 +16,7 @@ import org.gavel.desktop.feed.NodeCommands;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.wire.InjectedFault;
 
 /** A feed that says what a test tells it, on a clock that the test sets. */

@@ -8,9 +8,9 @@ import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.HistoryLine.Person;
 import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
-import org.gavel.protocol.auction.LateBid;
 import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.auction.RemovalPreview;
+import org.gavel.protocol.auction.history.LateBid;
 import org.gavel.protocol.client.AuctionHistories;
 import org.gavel.protocol.identity.Uid;
 

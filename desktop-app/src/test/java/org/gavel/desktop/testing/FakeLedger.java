@@ -19,7 +19,7 @@ import org.gavel.protocol.ledger.Gap;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.SaleResult;
-import org.gavel.protocol.text.TypedAmount;
+import org.gavel.protocol.money.TypedAmount;
 
 /** A ledger in memory that applies the ring's rules, and answers requests only when a test tells it to. */
 public final class FakeLedger {

@@ -7,7 +7,7 @@ import org.gavel.node.tools.recording.EarlierEvents;
 import org.gavel.node.tools.recording.InferredElections;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** The trace events of a manager's election in a sample ring. */
 public final class SampleElection {

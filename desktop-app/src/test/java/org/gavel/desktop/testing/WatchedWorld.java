@@ -21,8 +21,8 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.WatchListener;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** A simulated cluster and the app's model of it, on virtual time and on the test's own thread. */
 public final class WatchedWorld {

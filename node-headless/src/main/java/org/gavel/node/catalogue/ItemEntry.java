@@ -13,7 +13,7 @@ import java.util.Set;
 import org.gavel.node.text.SavedJson;
 import org.gavel.node.text.Spelling;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 

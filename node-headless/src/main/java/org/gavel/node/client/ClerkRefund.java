@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.auction.Undone;
 import org.gavel.protocol.ledger.Ledger;
-import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.money.AmountNotation;
 
 /** Tells a clerk of the refund that is due after a purchase was taken back, in the terminal and the app. */
 public final class ClerkRefund {

@@ -4,8 +4,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
-import org.gavel.protocol.auction.LateBid;
 import org.gavel.protocol.auction.RemovalPreview;
+import org.gavel.protocol.auction.history.LateBid;
 import org.gavel.protocol.client.AuctionHistories;
 import org.gavel.protocol.client.RefusedException;
 

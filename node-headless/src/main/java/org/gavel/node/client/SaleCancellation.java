@@ -9,7 +9,7 @@ import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.ledger.SaleResult;
-import org.gavel.protocol.text.SaleTitles;
+import org.gavel.protocol.notation.SaleTitles;
 
 /** Cancels a sale. The ledger's entry comes first, so that no guest sees the lots being withdrawn. */
 final class SaleCancellation {

@@ -13,7 +13,7 @@ import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
-import org.gavel.protocol.text.SaleTitles;
+import org.gavel.protocol.notation.SaleTitles;
 
 /**
  * The lots and single auctions whose buyer or price depends on one guest's bids. A clerk who blocks the guest needs

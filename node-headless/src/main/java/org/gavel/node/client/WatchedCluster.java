@@ -22,9 +22,9 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.WatchListener;
 import org.gavel.protocol.seal.Admission;
+import org.gavel.protocol.trace.TraceEvent;
 
 /**
  * A {@link ClusterWatcher} with a thread of its own, for programs that wait: it keeps the newest status of every node and the last events,

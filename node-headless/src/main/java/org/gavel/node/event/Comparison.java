@@ -27,7 +27,7 @@ import org.gavel.protocol.host.disk.LeftoverFiles;
 import org.gavel.protocol.host.disk.StoreContents;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
-import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.money.AmountNotation;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.MalformedException;
 

@@ -8,7 +8,7 @@ import org.gavel.node.server.state.event.EventStateCommand;
 import org.gavel.node.server.state.event.WebChange;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.HistoryWords;
-import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.money.AmountNotation;
 import org.gavel.protocol.web.EventChange;
 
 /** Words the changes that only an old copy has, apart from those of the ledger. */

@@ -3,15 +3,15 @@ package org.gavel.node.runtime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.gavel.node.server.context.NodeSummary;
+import org.gavel.node.server.account.NodeSummary;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.identity.NodeNames;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.text.Plurals;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /**
  * Produces a node's status lines for the terminal, one for each change. A state that does not last from one poll to the

@@ -3,13 +3,13 @@ package org.gavel.node.server;
 import java.util.List;
 import org.gavel.node.server.api.LookupHandler;
 import org.gavel.node.server.auction.Auctions;
-import org.gavel.node.server.membership.Membership;
-import org.gavel.node.server.membership.Origin;
-import org.gavel.node.server.membership.OtherGroups;
 import org.gavel.node.server.recovery.OwnCopy;
 import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.membership.Membership;
+import org.gavel.protocol.membership.Origin;
+import org.gavel.protocol.membership.OtherGroups;
 import org.gavel.protocol.wire.Message;
 
 /** Shows the auctions that this node serves to its ring, which knows them only as other groups. */

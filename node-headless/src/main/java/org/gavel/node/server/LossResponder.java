@@ -2,8 +2,8 @@ package org.gavel.node.server;
 
 import org.gavel.node.server.api.CurrentRing;
 import org.gavel.node.server.auction.Auctions;
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.context.PersistentState;
+import org.gavel.protocol.context.NodeContext;
+import org.gavel.protocol.context.PersistentState;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.Message;
 

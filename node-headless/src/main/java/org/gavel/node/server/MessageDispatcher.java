@@ -5,14 +5,14 @@ import org.gavel.node.server.api.LookupHandler;
 import org.gavel.node.server.api.NodeApi;
 import org.gavel.node.server.api.RingHealth;
 import org.gavel.node.server.auction.Auctions;
-import org.gavel.node.server.membership.MessageRouter;
-import org.gavel.node.server.membership.Origin;
-import org.gavel.node.server.membership.RingNode;
-import org.gavel.node.server.membership.RingParticipant;
 import org.gavel.node.server.recovery.Continuations;
 import org.gavel.node.server.recovery.OwnCopy;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.membership.MessageRouter;
+import org.gavel.protocol.membership.Origin;
+import org.gavel.protocol.membership.RingNode;
+import org.gavel.protocol.membership.RingParticipant;
 import org.gavel.protocol.wire.Message;
 
 /** Adds the auction house's handlers to the {@link MessageRouter}. They run after the ring's own. */

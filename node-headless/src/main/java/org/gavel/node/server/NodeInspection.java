@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.Optional;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.catalogue.Catalogue;
-import org.gavel.node.server.membership.Membership;
-import org.gavel.node.server.membership.VerdictWatcher;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.RingState;
-import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkCounters;
+import org.gavel.protocol.membership.Membership;
+import org.gavel.protocol.membership.VerdictWatcher;
 import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.ring.RingView;
 
 /**

@@ -22,8 +22,8 @@ import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.text.Digits;
-import org.gavel.protocol.text.Money;
 import org.gavel.protocol.text.Names;
 
 /**

@@ -11,7 +11,7 @@ import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.SaleInfo;
-import org.gavel.protocol.text.ClockTimes;
+import org.gavel.protocol.notation.ClockTimes;
 
 /** Reads and says when a silent sale closes, by the reader's clock. */
 public final class ClosingSentences {

@@ -3,8 +3,8 @@ package org.gavel.node.text;
 import java.time.ZonedDateTime;
 import java.util.Locale;
 import java.util.OptionalLong;
-import org.gavel.protocol.text.ClockTimes;
-import org.gavel.protocol.text.TimeSpans;
+import org.gavel.protocol.notation.ClockTimes;
+import org.gavel.protocol.notation.TimeSpans;
 
 /** Durations as people write and read them; the terminal and the window share these. */
 public final class Durations {

@@ -4,7 +4,7 @@ import java.text.DecimalFormatSymbols;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 
 /**
  * Formats CSV rows (RFC 4180) for a spreadsheet. Excel follows the computer's regional settings, so regions with a

@@ -24,7 +24,7 @@ import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.ledger.Ledger;
-import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.money.AmountNotation;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -30,7 +30,7 @@ import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.testing.Eventually;
 
 /** A cluster of real processes of the real jar, on a free port and under a name of its own. Waits for conditions only, generously. */

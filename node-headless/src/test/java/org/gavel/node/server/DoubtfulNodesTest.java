@@ -2,11 +2,11 @@ package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.gavel.node.server.context.StoredDoubt;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.node.verification.simulation.check.Invariants;
+import org.gavel.protocol.context.StoredDoubt;
 import org.gavel.protocol.wire.Trust;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -3,9 +3,7 @@ package org.gavel.node.server;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.gavel.protocol.auction.Amendments;
 import org.gavel.protocol.auction.AuctionCommand;
-import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.CommandId;
@@ -20,6 +18,8 @@ import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.auction.sale.Amendments;
+import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bidder;
 

@@ -14,7 +14,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.node.verification.simulation.check.Invariants;
 import org.gavel.protocol.client.ClusterStatus;
-import org.gavel.protocol.client.MachineRisk;
+import org.gavel.protocol.client.status.MachineRisk;
 import org.gavel.protocol.heartbeat.HeartbeatSettings;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
-import org.gavel.node.server.replication.CommandMeter;
+import org.gavel.protocol.replication.CommandMeter;
 import org.gavel.protocol.wire.LogEntry;
 import org.junit.jupiter.api.Test;
 

@@ -10,8 +10,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.node.web.view.GuestView;
-import org.gavel.protocol.auction.AuctionState;
-import org.gavel.protocol.auction.BidHistory;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
@@ -22,6 +20,8 @@ import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.auction.history.BidHistory;
+import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.SaleRequest;
 

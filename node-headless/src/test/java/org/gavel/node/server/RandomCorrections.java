@@ -15,13 +15,13 @@ import java.util.function.Function;
 import org.gavel.node.client.NextBidder;
 import org.gavel.node.client.prompts.PaperBids;
 import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.auction.WinnersClaim;
+import org.gavel.protocol.auction.sale.WinnersClaim;
 import org.gavel.protocol.client.ClosingTerms;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
-import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.money.AmountNotation;
 
 /** Plays the desk's corrections of lots, and checks who gets a second chance and that a repetition changes nothing. */
 final class RandomCorrections {

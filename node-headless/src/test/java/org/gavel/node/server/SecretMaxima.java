@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HashSet;
 import java.util.Set;
-import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.LotState;
+import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.identity.Uid;
 
 /** Checks that a stranger's view of a lot's history shows no amount that gives its maximum away. */

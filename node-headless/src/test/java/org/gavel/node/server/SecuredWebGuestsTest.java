@@ -15,7 +15,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.AuctionHistories;
-import org.gavel.protocol.client.WebCalls;
+import org.gavel.protocol.client.requests.WebCalls;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.ClusterKey;

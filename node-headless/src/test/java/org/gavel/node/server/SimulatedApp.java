@@ -15,9 +15,9 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.monitor.WatchListener;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /** The network side of a desktop app: a watcher with events and history, and a client that polls and bids. */
 final class SimulatedApp implements WatchListener {

@@ -9,11 +9,6 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.server.auction.AuctionGroup;
-import org.gavel.node.server.context.NodeControl;
-import org.gavel.node.server.context.NodeSettings;
-import org.gavel.node.server.context.PersistentState;
-import org.gavel.node.server.membership.Membership;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.auction.Item;
@@ -24,11 +19,16 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.context.NodeControl;
+import org.gavel.protocol.context.NodeSettings;
+import org.gavel.protocol.context.PersistentState;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
+import org.gavel.protocol.membership.Membership;
+import org.gavel.protocol.replication.ReplicatedGroup;
 
 /** A whole cluster of production nodes and clients on the simulated network, driven by a test. */
 final class SimulatedCluster {

@@ -2,7 +2,7 @@ package org.gavel.desktop.feed.steps;
 
 import java.util.List;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** What the last step did. */
 public sealed interface StepReport {

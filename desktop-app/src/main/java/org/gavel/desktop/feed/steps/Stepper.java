@@ -16,8 +16,8 @@ import org.gavel.protocol.host.simulation.Transit;
 import org.gavel.protocol.host.simulation.Transits;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /** Advances a simulated cluster to the next thing that a user can see. Only the simulation's thread uses it. */
 public final class Stepper {

@@ -12,8 +12,8 @@ import org.gavel.protocol.explain.ElectionMessage;
 import org.gavel.protocol.explain.ElectionMessage.Kind;
 import org.gavel.protocol.explain.MessageKey;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /** One attempt to elect a leader: the events of one epoch, and their messages. */
 final class Attempt {

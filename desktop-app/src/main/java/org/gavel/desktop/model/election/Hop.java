@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.gavel.protocol.explain.ElectionMessage;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.wire.ElectionRecord.Discard;
 
 /** A token of the election's list of messages, with its place in the replay. */

@@ -20,8 +20,8 @@ import org.gavel.protocol.explain.ElectionMessages;
 import org.gavel.protocol.explain.LogicalOrder;
 import org.gavel.protocol.explain.Nomination;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.ElectionRecord.Part;
 
 /**

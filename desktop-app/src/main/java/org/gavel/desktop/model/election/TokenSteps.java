@@ -15,8 +15,8 @@ import org.gavel.desktop.model.election.Step.Caption;
 import org.gavel.desktop.model.election.Step.Cast;
 import org.gavel.desktop.model.election.Step.TokenState;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /**
  * Writes the steps in which the tokens of one attempt travel. In a small election each arrival is a step, and the other

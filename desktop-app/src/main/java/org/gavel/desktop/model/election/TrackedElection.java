@@ -8,8 +8,8 @@ import java.util.function.Predicate;
 import org.gavel.protocol.explain.ElectionAccount.Names;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /** Collects the events of one election while it runs, and rewrites its script when they change. */
 final class TrackedElection {

@@ -14,16 +14,16 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.gavel.desktop.feed.AppClock;
-import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.RingOrder;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.election.Election;
 import org.gavel.node.tools.recording.Moment;
 import org.gavel.node.tools.recording.TraceFile;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** Keeps what the window has heard, the newest up to a bound, so that it can be exported and replayed. Used on the FX thread. */
 public final class Recorder {

@@ -3,7 +3,7 @@ package org.gavel.desktop.model.replay;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.desktop.feed.ClusterFeed;
-import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.election.Election;
 
 /** How a replay is driven; called on the FX thread. Times are ms of the recording's own clock. */
 public interface ReplayControls {

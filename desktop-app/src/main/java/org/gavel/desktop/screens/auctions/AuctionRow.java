@@ -1,7 +1,7 @@
 package org.gavel.desktop.screens.auctions;
 
 import java.util.Locale;
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.node.text.Durations;
 

@@ -2,7 +2,7 @@ package org.gavel.desktop.screens.auctions;
 
 import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Badge;
 import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.screens.bidform.ItemView;

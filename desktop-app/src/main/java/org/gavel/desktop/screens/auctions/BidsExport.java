@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import javafx.stage.FileChooser;
 import org.gavel.desktop.feed.Failures;
-import org.gavel.desktop.screens.sale.HistoryRows;
 import org.gavel.desktop.screens.sale.OlderBids;
 import org.gavel.desktop.screens.sale.SaleModel;
+import org.gavel.desktop.screens.sale.history.HistoryRows;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Notice;
@@ -23,7 +23,7 @@ import org.gavel.node.text.AtomicFile;
 import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.HistoryWords;
-import org.gavel.protocol.client.RoomPaddles;
+import org.gavel.protocol.client.requests.RoomPaddles;
 import org.gavel.protocol.text.Plurals;
 
 /** Exports the histories of all auctions on the board to a CSV file, and reports what is missing. */

@@ -13,7 +13,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.screens.bidform.ItemBrowser;
 import org.gavel.desktop.screens.bidform.ListingTable;
 import org.gavel.desktop.screens.bidform.PublishedPhotos;
-import org.gavel.desktop.screens.sale.LotDetail;
+import org.gavel.desktop.screens.sale.lots.LotDetail;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Ids;

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.screens.sale.SaleModel;

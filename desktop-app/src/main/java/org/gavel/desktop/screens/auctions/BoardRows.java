@@ -2,10 +2,10 @@ package org.gavel.desktop.screens.auctions;
 
 import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Countdown;
 import org.gavel.desktop.model.GroupView;
-import org.gavel.desktop.model.MoneyFormat;
-import org.gavel.desktop.model.SampleItems;
+import org.gavel.desktop.model.faults.Countdown;
+import org.gavel.desktop.model.items.MoneyFormat;
+import org.gavel.desktop.model.items.SampleItems;
 import org.gavel.desktop.screens.auctions.AuctionRow.State;
 import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.screens.sale.AuctionProgress;

@@ -8,15 +8,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.desktop.feed.Failures;
-import org.gavel.desktop.model.MoneyFormat;
-import org.gavel.desktop.model.SampleItems;
+import org.gavel.desktop.model.items.MoneyFormat;
+import org.gavel.desktop.model.items.SampleItems;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.ItemEdit;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.NewItem;
 import org.gavel.protocol.client.NoAnswerException;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.text.PlainText;
 
 /** Holds what the user has typed for a new or an edited item, checks it and sends it to the manager. */

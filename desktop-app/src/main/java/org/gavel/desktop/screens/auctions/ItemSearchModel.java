@@ -9,12 +9,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.gavel.desktop.feed.Failures;
-import org.gavel.desktop.model.SampleItems;
+import org.gavel.desktop.model.items.SampleItems;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.client.AuctionList;
-import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.ItemQuery;
+import org.gavel.protocol.client.status.CatalogueStatus;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.text.Plurals;
 

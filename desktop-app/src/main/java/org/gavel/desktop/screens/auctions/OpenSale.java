@@ -8,10 +8,10 @@ import javafx.scene.Node;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
-import org.gavel.desktop.screens.sale.ListReader;
-import org.gavel.desktop.screens.sale.SaleForm;
-import org.gavel.desktop.screens.sale.SalePage;
-import org.gavel.desktop.screens.sale.SaleStart;
+import org.gavel.desktop.screens.sale.lists.ListReader;
+import org.gavel.desktop.screens.sale.lists.SaleForm;
+import org.gavel.desktop.screens.sale.lists.SaleStart;
+import org.gavel.desktop.screens.sale.page.SalePage;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.ScreenId;
 

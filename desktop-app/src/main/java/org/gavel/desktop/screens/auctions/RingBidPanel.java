@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.scene.Node;
 import org.gavel.desktop.feed.FeedMode;
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.PublishedPhotos;
 import org.gavel.desktop.screens.sale.BidSender;

@@ -6,14 +6,14 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import org.gavel.desktop.feed.AppClock;
-import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.Role;
-import org.gavel.desktop.model.SampleItems;
+import org.gavel.desktop.model.items.MoneyFormat;
+import org.gavel.desktop.model.items.SampleItems;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.text.PlainText;
 
 /** The start form: what was understood of each field or what is wrong with it, and the request once nothing is. An empty price means the catalogue's. */

@@ -6,7 +6,7 @@ import org.gavel.node.client.prompts.BidConfirmation;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.Outcome;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 
 /**
  * The state of the bid form: the typed amount, whether it is valid, and the outcome of the bid.

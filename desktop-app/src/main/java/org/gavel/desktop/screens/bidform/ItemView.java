@@ -3,9 +3,9 @@ package org.gavel.desktop.screens.bidform;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gavel.desktop.model.SearchRule;
+import org.gavel.desktop.model.items.SearchRule;
 import org.gavel.node.text.Durations;
-import org.gavel.protocol.text.LotNumbers;
+import org.gavel.protocol.notation.LotNumbers;
 import org.gavel.protocol.text.Names;
 
 /**

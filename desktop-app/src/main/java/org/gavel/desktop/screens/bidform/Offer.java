@@ -1,6 +1,6 @@
 package org.gavel.desktop.screens.bidform;
 
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.protocol.auction.BidKind;
 
 /**

@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.gavel.desktop.ui.BoardLine;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /**
  * The times at which bids were accepted. The auctioneers' traces reach back to before the app opened, but they are only

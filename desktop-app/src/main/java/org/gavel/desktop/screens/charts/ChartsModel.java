@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.NodeView;
-import org.gavel.desktop.model.UserFaults;
+import org.gavel.desktop.model.election.Election;
+import org.gavel.desktop.model.faults.UserFaults;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.monitor.NodeStatus;
 

@@ -1,6 +1,6 @@
 package org.gavel.desktop.screens.charts;
 
-import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.election.Election;
 
 /**
  * A named period that every chart marks, because it explains the values around it.

@@ -13,7 +13,7 @@ import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.node.client.StandingBids;
-import org.gavel.protocol.client.RoomPaddles;
+import org.gavel.protocol.client.requests.RoomPaddles;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.text.Plurals;

@@ -15,7 +15,7 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 import org.gavel.desktop.screens.ledger.LedgerModel;
-import org.gavel.desktop.screens.sale.EncodingChoice;
+import org.gavel.desktop.screens.sale.lists.EncodingChoice;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Ids;

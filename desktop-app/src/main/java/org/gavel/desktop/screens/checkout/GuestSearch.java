@@ -4,7 +4,7 @@ import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
-import org.gavel.desktop.model.SearchRule;
+import org.gavel.desktop.model.items.SearchRule;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.Digits;

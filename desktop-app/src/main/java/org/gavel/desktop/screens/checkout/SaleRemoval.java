@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.gavel.desktop.feed.Failures;
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClerkCommands;
 import org.gavel.node.client.SalePaddle;

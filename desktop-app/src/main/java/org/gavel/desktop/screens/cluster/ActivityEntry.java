@@ -1,6 +1,6 @@
 package org.gavel.desktop.screens.cluster;
 
-import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.election.Election;
 
 /**
  * One line of the Activity list.

@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.Tick;
-import org.gavel.desktop.model.UserFaults;
+import org.gavel.desktop.model.election.Election;
+import org.gavel.desktop.model.faults.UserFaults;
 import org.gavel.desktop.screens.cluster.ActivityEntry.Kind;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
@@ -20,8 +20,8 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /** The view model of the Activity list: bids, leaders, auctions and crashes in plain sentences. */
 final class ActivityModel {

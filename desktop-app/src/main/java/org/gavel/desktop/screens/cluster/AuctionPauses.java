@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.gavel.desktop.model.Tick;
-import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.client.status.GroupState;
 import org.gavel.protocol.monitor.GroupAccount;
 
 /** Records when auctions pause and resume, for the Activity list. */

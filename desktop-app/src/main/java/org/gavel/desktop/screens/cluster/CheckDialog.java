@@ -2,10 +2,10 @@ package org.gavel.desktop.screens.cluster;
 
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
-import org.gavel.desktop.model.AuctionCheck;
-import org.gavel.desktop.model.CheckReport;
-import org.gavel.desktop.model.FaultJournal;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.check.AuctionCheck;
+import org.gavel.desktop.model.check.CheckReport;
+import org.gavel.desktop.model.faults.FaultJournal;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;

@@ -1,9 +1,9 @@
 package org.gavel.desktop.screens.cluster;
 
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.LogCell;
-import org.gavel.desktop.model.MoneyFormat;
-import org.gavel.desktop.model.ReportedLog;
+import org.gavel.desktop.model.items.MoneyFormat;
+import org.gavel.desktop.model.log.LogCell;
+import org.gavel.desktop.model.log.ReportedLog;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.EntrySummary;

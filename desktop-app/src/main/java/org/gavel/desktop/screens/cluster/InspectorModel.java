@@ -9,7 +9,7 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.screens.ring.NodeWords;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.Replicas;
+import org.gavel.protocol.replication.Replicas;
 
 /** What the inspector says of a node, protocol by protocol. Knows no control. */
 final class InspectorModel {

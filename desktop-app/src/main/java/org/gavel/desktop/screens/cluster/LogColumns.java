@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.gavel.desktop.model.LogCell;
-import org.gavel.desktop.model.ReportedLog;
+import org.gavel.desktop.model.log.LogCell;
+import org.gavel.desktop.model.log.ReportedLog;
 import org.gavel.protocol.monitor.EntrySummary;
 
 /** Lays the ends of several logs out in common columns: one for each notable entry, and one for each run of others. */

@@ -14,7 +14,7 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.MachineView;
 import org.gavel.desktop.model.Partition;
-import org.gavel.desktop.model.Split;
+import org.gavel.desktop.model.faults.Split;
 import org.gavel.desktop.screens.ring.Focus;
 import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.ui.Labels;

@@ -6,17 +6,17 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.NodeView;
-import org.gavel.desktop.model.ReportedLog;
+import org.gavel.desktop.model.items.MoneyFormat;
+import org.gavel.desktop.model.log.ReportedLog;
 import org.gavel.desktop.screens.ring.NodeWords;
-import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.client.status.GroupState;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.GroupAccount;
-import org.gavel.protocol.monitor.GroupReport;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.Replicas;
 import org.gavel.protocol.monitor.StatusReports;
+import org.gavel.protocol.replication.GroupReport;
+import org.gavel.protocol.replication.Replicas;
 import org.gavel.protocol.text.Plurals;
 
 /**

@@ -5,11 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.DeposedLeader;
-import org.gavel.desktop.model.LogCell;
+import org.gavel.desktop.model.faults.DeposedLeader;
+import org.gavel.desktop.model.log.LogCell;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.GroupReport;
 import org.gavel.protocol.monitor.StatusReports;
+import org.gavel.protocol.replication.GroupReport;
 
 /** Keeps a deposed leader's row for a moment after it has learnt the truth, with its superseded entries struck out. */
 final class YieldingRows {

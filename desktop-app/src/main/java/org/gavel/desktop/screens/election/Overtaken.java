@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.election.ElectionScript;
-import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.client.status.GroupState;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.GroupAccount;

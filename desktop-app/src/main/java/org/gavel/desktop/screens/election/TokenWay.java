@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.gavel.desktop.model.ElectionScene;
+import org.gavel.desktop.model.election.ElectionScene;
 import org.gavel.desktop.model.election.Flight;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.model.election.Step;

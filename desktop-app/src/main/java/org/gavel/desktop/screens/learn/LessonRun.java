@@ -27,7 +27,7 @@ import org.gavel.desktop.screens.learn.lesson.LessonView;
 import org.gavel.desktop.screens.learn.lesson.Prediction;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** A running lesson with its own simulated cluster. One thread calls this class, and the cluster runs on another. */
 final class LessonRun implements AutoCloseable {

@@ -15,7 +15,7 @@ import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.node.client.EventSettings;
 import org.gavel.node.text.language.EventLocales;
 import org.gavel.node.text.language.Languages;
-import org.gavel.protocol.text.AmountFormat;
+import org.gavel.protocol.money.AmountFormat;
 import org.gavel.protocol.web.ContactRequest;
 
 /** Changes what applies to the whole event. A refusal leaves the dialog's entries for another try. */

@@ -6,7 +6,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.gavel.desktop.feed.Failures;
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.client.RefusedException;
@@ -14,7 +14,7 @@ import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Gap;
 import org.gavel.protocol.ledger.Ledger;
-import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.money.AmountNotation;
 
 /** Keeps a recent copy of the event's ledger while a view polls it, and records entries. It uses no control. */
 public final class LedgerModel {

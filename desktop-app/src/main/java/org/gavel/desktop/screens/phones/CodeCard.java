@@ -8,7 +8,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.Clipboard;
 import javafx.scene.input.ClipboardContent;
 import javafx.scene.layout.HBox;
-import org.gavel.desktop.model.PhoneStatus;
+import org.gavel.desktop.model.phones.PhoneStatus;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.web.WebLinks;

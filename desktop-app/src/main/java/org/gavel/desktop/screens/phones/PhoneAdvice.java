@@ -1,6 +1,6 @@
 package org.gavel.desktop.screens.phones;
 
-import org.gavel.desktop.model.PhoneStatus;
+import org.gavel.desktop.model.phones.PhoneStatus;
 import org.gavel.node.client.web.WebLinks;
 
 /**

@@ -3,7 +3,7 @@ package org.gavel.desktop.screens.phones;
 import java.util.function.Consumer;
 import javafx.beans.value.ChangeListener;
 import javafx.scene.control.Button;
-import org.gavel.desktop.model.PhoneStatus;
+import org.gavel.desktop.model.phones.PhoneStatus;
 import org.gavel.desktop.screens.ledger.LedgerFiles;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;

@@ -8,7 +8,7 @@ import javafx.scene.Group;
 import javafx.scene.shape.Polygon;
 import javafx.scene.shape.Polyline;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.ElectionScene;
+import org.gavel.desktop.model.election.ElectionScene;
 import org.gavel.desktop.screens.ring.Arrows.Arrow;
 
 /** Draws an arrow from each node to its successor. */

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /**
  * Plays the way of a bid at a readable pace: to the auctioneer, on to its followers, and back. Each hop stands for a

@@ -13,16 +13,16 @@ import javafx.scene.Group;
 import javafx.scene.Node;
 import javafx.scene.shape.Polyline;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.ring.BidJourneys.Hop;
 import org.gavel.desktop.screens.ring.BidJourneys.Journey;
 import org.gavel.desktop.screens.ring.BidJourneys.Leg;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Glyphs;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** Draws the journeys of bids. The bidder appears at an edge, where it has a clear way to the auctioneer. */
 final class BidLayer extends Group {

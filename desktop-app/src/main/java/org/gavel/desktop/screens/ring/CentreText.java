@@ -3,9 +3,9 @@ package org.gavel.desktop.screens.ring;
 import java.util.Comparator;
 import java.util.List;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.GroupView;
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.election.ElectionScene;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.text.Plurals;
 

@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Map;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.election.ElectionScene;
 import org.gavel.desktop.screens.ring.Detection.Accuser;
 import org.gavel.desktop.screens.ring.Detection.Probe;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /**
  * Follows the detection of silent nodes. Missed heartbeats come from the statuses; suspicions, probes and verdicts come

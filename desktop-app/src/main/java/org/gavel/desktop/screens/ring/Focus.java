@@ -2,9 +2,9 @@ package org.gavel.desktop.screens.ring;
 
 import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
+import org.gavel.desktop.model.election.ElectionScene;
 import org.gavel.desktop.ui.RoleMark;
 import org.gavel.protocol.identity.Uid;
 

@@ -3,17 +3,17 @@ package org.gavel.desktop.screens.ring;
 import java.util.Optional;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.DeposedLeader;
 import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.InjectedFaults;
-import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
-import org.gavel.desktop.model.Spares;
+import org.gavel.desktop.model.faults.DeposedLeader;
+import org.gavel.desktop.model.faults.Spares;
+import org.gavel.desktop.model.log.LogCell;
 import org.gavel.desktop.ui.RoleMark.Kind;
-import org.gavel.protocol.monitor.GroupReport;
 import org.gavel.protocol.monitor.StatusReports;
+import org.gavel.protocol.replication.GroupReport;
 import org.gavel.protocol.text.Plurals;
 
 /**

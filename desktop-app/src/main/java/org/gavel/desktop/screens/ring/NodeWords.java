@@ -4,7 +4,7 @@ import java.util.Locale;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
-import org.gavel.desktop.model.Spares;
+import org.gavel.desktop.model.faults.Spares;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.protocol.identity.Uid;
 

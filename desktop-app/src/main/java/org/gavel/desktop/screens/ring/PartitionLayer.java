@@ -7,10 +7,10 @@ import javafx.scene.Group;
 import javafx.scene.Node;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Line;
-import org.gavel.desktop.model.Split;
+import org.gavel.desktop.model.faults.Split;
 import org.gavel.desktop.ui.Glyphs;
 import org.gavel.desktop.ui.Labels;
-import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.client.status.GroupState;
 import org.gavel.protocol.monitor.GroupAccount;
 
 /** Draws the area of each side of a partition, with what that side can do, and the dividers between the areas. */

@@ -8,8 +8,8 @@ import java.util.Set;
 import javafx.geometry.Bounds;
 import javafx.scene.Group;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.ElectionScene;
 import org.gavel.desktop.model.TokenView;
+import org.gavel.desktop.model.election.ElectionScene;
 import org.gavel.desktop.model.election.Flight;
 
 /** Draws the messages of the election that is on show. */

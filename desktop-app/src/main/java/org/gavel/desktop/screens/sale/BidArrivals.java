@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.client.Outcome;

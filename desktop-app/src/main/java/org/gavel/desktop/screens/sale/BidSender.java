@@ -16,11 +16,11 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.HistoryLine;
-import org.gavel.protocol.auction.LateBid;
 import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.client.AuctionRelay;
+import org.gavel.protocol.auction.history.LateBid;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.relay.AuctionRelay;
 import org.gavel.protocol.host.BoundedCollections;
 
 /**

@@ -12,12 +12,12 @@ import org.gavel.protocol.client.LotInfo;
 public record LotRow(LotInfo lot, Mine mine, boolean starred) {
     private static final int TITLE_CHARS = 36;
 
-    String number() {
+    public String number() {
         return lot.lot();
     }
 
     /** Returns a name such as "lot 12, Banker's lamp". A long title is shortened. */
-    String name() {
+    public String name() {
         return "lot " + lot.lot() + ", "
                 + (lot.title().length() <= TITLE_CHARS
                         ? lot.title()

@@ -22,7 +22,7 @@ public final class LotText {
     private LotText() {}
 
     /** Returns "going once" or "going twice", or an empty string before the clerk's first call. */
-    static String calls(LotInfo lot) {
+    public static String calls(LotInfo lot) {
         return !lot.isOpen() || lot.calls() == 0 ? "" : lot.calls() == 1 ? "going once" : "going twice";
     }
 
@@ -30,7 +30,7 @@ public final class LotText {
      * Describes an event for the clerk's log, for example "Lot 12 is withdrawn". Returns an empty string for events
      * that the log omits.
      */
-    static String describe(AuctionEvent event, SaleModel sale) {
+    public static String describe(AuctionEvent event, SaleModel sale) {
         if (event.kind() == EventKind.BID) {
             return bids(event.outcome(), sale);
         }
@@ -43,7 +43,7 @@ public final class LotText {
     }
 
     /** Returns the wording of events, with this sale's currency and guests. */
-    static SaleSentences sentences(SaleModel sale) {
+    public static SaleSentences sentences(SaleModel sale) {
         return new SaleSentences(sale.money()::format, sale.guestNames());
     }
 

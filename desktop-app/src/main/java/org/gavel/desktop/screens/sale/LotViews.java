@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Badge;
 import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.screens.bidform.ItemView;
@@ -21,17 +21,17 @@ import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.ResultRow;
-import org.gavel.protocol.text.Categories;
+import org.gavel.protocol.notation.Categories;
 import org.gavel.protocol.text.Plurals;
 
 /** Turns a sale's lots into what the cards, the table and the detail panel show. */
-final class LotViews {
+public final class LotViews {
     /** The results list all of them. */
     private static final int BUYERS_SHOWN = 30;
 
     private LotViews() {}
 
-    static ItemView item(SaleModel sale, LotRow row, Photo photo, boolean sample, long nowMs) {
+    public static ItemView item(SaleModel sale, LotRow row, Photo photo, boolean sample, long nowMs) {
         LotInfo lot = row.lot();
         ItemView.Clock clock = clock(sale, row, nowMs);
         ItemView item = new ItemView(
@@ -153,7 +153,7 @@ final class LotViews {
                 : "At the hammer: not sold (" + lot.state() + ")";
     }
 
-    static BidStanding standing(SaleModel sale, LotRow row) {
+    public static BidStanding standing(SaleModel sale, LotRow row) {
         LotInfo lot = row.lot();
         int countMax = lot.hasFixedPrice() ? countMax(lot.fixedPrice()) : 0;
         long minimum = lot.isOpen() && countMax == 0 ? lot.minimumCents() : -1;
@@ -206,7 +206,7 @@ final class LotViews {
     }
 
     /** Returns a line on the current lot, if there is one, and another on the user's lots. */
-    static String progress(SaleModel sale) {
+    public static String progress(SaleModel sale) {
         LotRow now = sale.isOver() ? null : sale.currentLot();
         String mine = sale.ownSummary();
         return now == null
@@ -216,7 +216,7 @@ final class LotViews {
     }
 
     /** Returns a line for each buyer at a fixed price. */
-    static String buyers(SaleModel sale, FixedPriceInfo offer) {
+    public static String buyers(SaleModel sale, FixedPriceInfo offer) {
         Map<Integer, Integer> counts = new LinkedHashMap<>();
         offer.purchases().forEach(one -> counts.merge(one.paddle(), 1, Integer::sum));
         String shown = counts.entrySet().stream()
@@ -228,7 +228,7 @@ final class LotViews {
         return shown + (counts.size() > BUYERS_SHOWN ? "\nand " + (counts.size() - BUYERS_SHOWN) + " more" : "");
     }
 
-    static String participants(SaleModel sale, ItemView item) {
+    public static String participants(SaleModel sale, ItemView item) {
         List<String> names = sale.isKnown() ? sale.bidderNames() : List.of();
         if (names.isEmpty()) {
             return item.clock().equals(ItemView.Clock.ENDED)

@@ -13,7 +13,7 @@ import org.gavel.protocol.auction.Reason;
 
 /** The user's bids in one auction that an earlier version saved in the preferences. They are only read. */
 public record OlderBids(List<HistoryLine> bids) {
-    static final OlderBids NONE = new OlderBids(List.of());
+    public static final OlderBids NONE = new OlderBids(List.of());
 
     /** The fields are the place in the order, the auction time, the time of day, the amount and the lot. */
     private static final Pattern BID = Pattern.compile("(\\d{1,18}) \\d{1,18} (\\d{1,15}) (\\d{1,18}) (.*)");

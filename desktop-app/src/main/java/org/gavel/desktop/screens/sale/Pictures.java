@@ -21,7 +21,7 @@ import org.gavel.protocol.client.SaleInfo;
  * Finds the pictures of lots. A published picture comes first, so that the projector shows what the phones show, and
  * otherwise one from a folder on this computer is used.
  */
-final class Pictures {
+public final class Pictures {
     /** Large images take about 5 MB each. Only the projector's lot needs one. */
     private static final int CACHED_MAX = 4;
 
@@ -34,7 +34,7 @@ final class Pictures {
     private Map<String, Path> files = Map.of();
 
     /** @param published gives the published photo of a sale's lot */
-    Pictures(BiFunction<String, String, Photo> published) {
+    public Pictures(BiFunction<String, String, Photo> published) {
         this.published = published;
     }
 
@@ -43,7 +43,7 @@ final class Pictures {
      *
      * @param ui the executor that completes the result
      */
-    CompletableFuture<PictureFolder> from(Path path, Executor ui) {
+    public CompletableFuture<PictureFolder> from(Path path, Executor ui) {
         return CompletableFuture.supplyAsync(() -> read(path), Background::run)
                 .thenApplyAsync(
                         found -> {
@@ -63,7 +63,7 @@ final class Pictures {
         }
     }
 
-    Photo photo(SaleInfo sale, LotInfo lot) {
+    public Photo photo(SaleInfo sale, LotInfo lot) {
         Photo shared = published.apply(sale.saleId(), lot.lot());
         if (shared != Photo.NONE || folder.isEmpty()) {
             return shared;
@@ -76,7 +76,7 @@ final class Pictures {
     }
 
     /** Returns the lot's large image, or null if there is none or it has not arrived yet. */
-    Image of(SaleInfo sale, LotInfo lot) {
+    public Image of(SaleInfo sale, LotInfo lot) {
         Photo photo = photo(sale, lot);
         CompletableFuture<Image> loading = cache.computeIfAbsent(photo, any -> photo.load(PictureSize.LARGE));
         Image image = loading.getNow(null);

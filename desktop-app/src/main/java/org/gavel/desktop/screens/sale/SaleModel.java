@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.SaleAction;
@@ -22,7 +22,6 @@ import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.AuctionRelay;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.BidderInfo;
@@ -31,6 +30,7 @@ import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.client.relay.AuctionRelay;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
@@ -108,7 +108,7 @@ public final class SaleModel {
         this(me, listed.auctionId(), listed.group(), !listed.isSale());
     }
 
-    SaleModel(String me, String id, long group, boolean single) {
+    public SaleModel(String me, String id, long group, boolean single) {
         this.me = me;
         this.id = id;
         this.group = group;
@@ -235,7 +235,7 @@ public final class SaleModel {
     }
 
     /** Returns the user's purchases of a lot with a fixed price. */
-    List<FixedPriceInfo.Purchase> purchases(LotInfo lot) {
+    public List<FixedPriceInfo.Purchase> purchases(LotInfo lot) {
         return lot.hasFixedPrice() ? lot.fixedPrice().purchasesOf(me) : List.of();
     }
 
@@ -472,7 +472,7 @@ public final class SaleModel {
     // ---------------------------------------------------------------- queries
 
     /** Returns a number that changes whenever anything except the clock changes. */
-    long version() {
+    public long version() {
         return version;
     }
 
@@ -494,7 +494,7 @@ public final class SaleModel {
     }
 
     /** Returns a value that changes with every entry of the log that the app learns of. */
-    Object historyState() {
+    public Object historyState() {
         return List.of(progress.lastSeq(), progress.isClosed(), isKnown() ? info.seq() : 0, corrections);
     }
 
@@ -523,12 +523,12 @@ public final class SaleModel {
     }
 
     /** Returns the rows in list order. */
-    List<LotRow> rows() {
+    public List<LotRow> rows() {
         return rows;
     }
 
     /** Returns the row of this lot, or null if there is none. */
-    LotRow row(String number) {
+    public LotRow row(String number) {
         return rows.stream()
                 .filter(row -> key(row.lot()).equals(SaleLot.key(number)))
                 .findFirst()
@@ -545,7 +545,7 @@ public final class SaleModel {
         return row != null && row.mine() == Mine.OUTBID;
     }
 
-    void star(String number) {
+    public void star(String number) {
         version++;
         if (!starred.remove(SaleLot.key(number))) {
             starred.add(SaleLot.key(number));
@@ -559,12 +559,12 @@ public final class SaleModel {
     }
 
     /** Returns the accepted events, newest first. */
-    List<AuctionEvent> events() {
+    public List<AuctionEvent> events() {
         return List.copyOf(events);
     }
 
     /** Returns the lots that have not been opened yet, in order. */
-    List<LotRow> upcomingLots() {
+    public List<LotRow> upcomingLots() {
         return rows.stream()
                 .filter(row -> row.lot().phase() == LotPhase.WAITING)
                 .toList();
@@ -579,13 +579,13 @@ public final class SaleModel {
     }
 
     /** Sets the names of the event's guests by paddle. A name may be empty. */
-    void guests(Map<Integer, String> names) {
+    public void guests(Map<Integer, String> names) {
         version += names.equals(guests) ? 0 : 1;
         guests = Map.copyOf(names);
     }
 
     /** Takes note of the lots whose result the ledger has changed. */
-    void corrections(Ledger ledger) {
+    public void corrections(Ledger ledger) {
         Map<String, ResultRow> changed = ledger.rows().stream()
                 .filter(row -> row.saleId().equals(info.saleId()))
                 .filter(ResultRow::isChangedSinceClose)
@@ -595,24 +595,24 @@ public final class SaleModel {
     }
 
     /** Returns a lot's result if it differs from the one at its close. */
-    Optional<ResultRow> correction(LotInfo lot) {
+    public Optional<ResultRow> correction(LotInfo lot) {
         return lot.phase().isOver() ? Optional.ofNullable(corrections.get(lot.lot())) : Optional.empty();
     }
 
     /** Returns the names of the paddles that were handed out in the event, as far as they are known. */
-    Map<Integer, String> guestNames() {
+    public Map<Integer, String> guestNames() {
         return guests;
     }
 
     /** Returns the name that a paddle has in this sale, or else in the event, or an empty string. */
-    String nameOf(int paddle) {
+    public String nameOf(int paddle) {
         BidderInfo holder = paddle(paddle);
         return PlainText.line(
                 holder == null || holder.name().isBlank() ? guests.getOrDefault(paddle, "") : holder.name());
     }
 
     /** Returns the user's paddle number, or 0 before the user's first bid. */
-    int myPaddle() {
+    public int myPaddle() {
         return user().map(BidderInfo::paddle).orElse(0);
     }
 
@@ -650,7 +650,7 @@ public final class SaleModel {
     }
 
     /** Returns a lot's remaining time, or -1 if it has no closing time. */
-    long leftMs(LotInfo lot, long nowMs) {
+    public long leftMs(LotInfo lot, long nowMs) {
         return !lot.isOpen() || lot.endsAtMs() == 0 ? -1 : Math.max(0, info.leftMs(lot) - passedMs(nowMs));
     }
 
@@ -664,7 +664,7 @@ public final class SaleModel {
         return info.at(info.timeMs() + passedMs(nowMs));
     }
 
-    long toPay(LotInfo lot) {
+    public long toPay(LotInfo lot) {
         return lot.priceCents() + Amount.premiumCents(lot.priceCents(), info.premiumPermille(), info.currency());
     }
 
@@ -687,7 +687,7 @@ public final class SaleModel {
     }
 
     /** Returns the user's totals in words, or an empty string. */
-    String ownSummary() {
+    public String ownSummary() {
         String summary = mine().summary(money());
         return outOfReach && !summary.isEmpty() ? "At last contact: " + summary : summary;
     }
@@ -706,7 +706,7 @@ public final class SaleModel {
         return new MoneyFormat(info.currency());
     }
 
-    boolean isClockStopped() {
+    public boolean isClockStopped() {
         return clockStopped || info.phase() != SalePhase.RUNNING;
     }
 
@@ -755,7 +755,7 @@ public final class SaleModel {
      * Returns the high bidder's name and paddle, as the clerk calls them out. A bidder in the room may have only a
      * paddle.
      */
-    String highBidderWithPaddle(LotInfo lot) {
+    public String highBidderWithPaddle(LotInfo lot) {
         String leader = highBidder(lot);
         String paddle = "paddle " + lot.paddle();
         return leader.equals(paddle) ? leader : leader + " · " + paddle;

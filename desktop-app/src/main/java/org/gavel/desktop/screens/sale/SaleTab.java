@@ -4,7 +4,7 @@ import javafx.scene.Node;
 import javafx.scene.input.KeyEvent;
 
 /** A tab of a sale: the lots, the clerk's view or the results. */
-interface SaleTab {
+public interface SaleTab {
     /** Returns the tab as a scene graph node, which every implementation is. */
     default Node node() {
         return (Node) this;

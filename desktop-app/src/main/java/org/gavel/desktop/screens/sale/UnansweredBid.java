@@ -1,7 +1,7 @@
 package org.gavel.desktop.screens.sale;
 
 import java.util.Optional;
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.bidform.LowBid;
 import org.gavel.protocol.client.AuctionEvent;
 

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.feed.steps.DatagramView;
 import org.gavel.desktop.feed.steps.PausedInstant;
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;

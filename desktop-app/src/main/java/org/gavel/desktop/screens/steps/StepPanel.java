@@ -17,7 +17,7 @@ import org.gavel.desktop.feed.steps.PausedInstant;
 import org.gavel.desktop.feed.steps.StepFilter;
 import org.gavel.desktop.feed.steps.StepReport;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;

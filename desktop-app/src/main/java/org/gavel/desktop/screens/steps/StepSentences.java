@@ -18,17 +18,17 @@ import org.gavel.desktop.feed.SentBid;
 import org.gavel.desktop.feed.steps.DatagramView;
 import org.gavel.desktop.feed.steps.PausedInstant;
 import org.gavel.desktop.feed.steps.StepReport;
-import org.gavel.desktop.model.LogCell;
-import org.gavel.desktop.model.LogCells;
-import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.Role;
-import org.gavel.protocol.client.GroupState;
+import org.gavel.desktop.model.items.MoneyFormat;
+import org.gavel.desktop.model.log.LogCell;
+import org.gavel.desktop.model.log.LogCells;
+import org.gavel.protocol.client.status.GroupState;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.text.Plurals;
+import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.wire.InjectedFault;
 
 /** Says what the last step did, and what the group waits for. */

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.gavel.protocol.explain.MessageKey;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /** Groups the messages of each traced command, from its submission to the answer. */
 final class BidEpisodes {

@@ -2,7 +2,7 @@ package org.gavel.desktop.screens.timeline;
 
 import java.util.List;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /**
  * Clients tell nobody what they do, but an active says what it takes from them and delivers to them: their ends of those messages are told here on its word. It

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
-import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.election.Election;
 
 /** Lets the mouse and the keyboard select, pan and zoom in a diagram. */
 final class DiagramGestures {

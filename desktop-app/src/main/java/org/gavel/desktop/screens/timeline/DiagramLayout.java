@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.election.Election;
 import org.gavel.protocol.explain.ElectionMessage;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.RecordingLines;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /**
  * Places events from left to right in order of time. Each mark lies to the right of the previous one on its lane and of

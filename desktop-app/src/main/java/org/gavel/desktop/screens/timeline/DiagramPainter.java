@@ -12,7 +12,7 @@ import javafx.geometry.Rectangle2D;
 import javafx.scene.canvas.GraphicsContext;
 import org.gavel.desktop.ui.TimeOfDay;
 import org.gavel.protocol.monitor.RecordingLines;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** Paints the part of a diagram that is in view, once. A label that would cover another one is left out. */
 final class DiagramPainter {

@@ -14,7 +14,7 @@ import javafx.scene.input.Clipboard;
 import javafx.scene.input.DataFormat;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.election.Election;
 
 /** Fills the list below the diagram, and keeps its selection while lines come and go. */
 final class EventLog {

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.gavel.protocol.explain.LogicalOrder;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /**
  * Keeps events in {@link LogicalOrder}, whenever they arrive. Machines' clocks differ, so an event may be dated before

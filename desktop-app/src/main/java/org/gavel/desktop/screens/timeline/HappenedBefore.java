@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import org.gavel.protocol.explain.MessageKey;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /**
  * Lamport's relation (Lamport 1978) over recorded events: what one node did earlier, and what was sent before it was received. Nothing rides on

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.function.Function;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /** Finds the stretches in which a node is down or leads a group. */
 final class Lifelines {

@@ -14,13 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.election.Election;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceKind;
 
 /**
  * Concludes when nodes went down and came back. A crashed node traces nothing, so the evidence is what the others trace

@@ -7,9 +7,9 @@ import javafx.scene.Node;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.Tick;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.desktop.model.election.Election;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** The space-time diagram of one election, for printing. One that is too wide for the page continues in more rows. */
 public final class PrintedDiagram {

@@ -19,7 +19,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.Pane;
 import javafx.scene.transform.Scale;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.kordamp.ikonli.feather.Feather;

@@ -1,8 +1,8 @@
 package org.gavel.desktop.screens.timeline;
 
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /** The shape of a mark in the diagram. */
 enum Symbol {

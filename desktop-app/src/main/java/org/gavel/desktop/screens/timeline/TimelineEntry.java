@@ -1,11 +1,11 @@
 package org.gavel.desktop.screens.timeline;
 
-import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.election.Election;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /**
  * One line of the log, and possibly one mark in the diagram.

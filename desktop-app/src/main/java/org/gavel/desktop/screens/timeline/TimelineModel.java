@@ -11,13 +11,13 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Election;
-import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Sentences;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.election.Election;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** Collects the events of a feed, and provides the log and the diagram for the chosen filters. It knows no control. */
 final class TimelineModel {

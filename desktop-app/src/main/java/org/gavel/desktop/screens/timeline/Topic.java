@@ -1,7 +1,7 @@
 package org.gavel.desktop.screens.timeline;
 
 import org.gavel.protocol.monitor.RecordingLines;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** The filter above the diagram. */
 enum Topic {

@@ -1,7 +1,7 @@
 package org.gavel.desktop.screens.timeline;
 
 import java.util.Set;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** The exchange that a message belongs to. */
 enum Way {

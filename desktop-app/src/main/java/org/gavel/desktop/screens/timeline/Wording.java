@@ -4,12 +4,12 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import org.gavel.desktop.model.MoneyFormat;
 import org.gavel.desktop.model.Sentences;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.ui.TimeOfDay;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.ElectionRecord.Discard;
 
 /** Puts entries into words, with names in place of node IDs and amounts in the auction's currency. */

@@ -14,7 +14,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import org.gavel.desktop.model.Banner;
+import org.gavel.desktop.model.banner.Banner;
 import org.gavel.desktop.screens.power.PowerSwitch;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;

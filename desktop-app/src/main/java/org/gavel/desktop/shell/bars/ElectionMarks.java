@@ -10,7 +10,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
-import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.TimeOfDay;
 import org.gavel.desktop.ui.glossary.GlossaryTerm;

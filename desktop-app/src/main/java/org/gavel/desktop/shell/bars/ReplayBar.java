@@ -12,7 +12,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import javafx.util.StringConverter;
 import org.gavel.desktop.feed.ClusterFeed;
-import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.model.replay.ReplayControls;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;

@@ -10,7 +10,7 @@ import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.screens.checkout.CheckoutKey;
-import org.gavel.desktop.screens.sale.ClerkKey;
+import org.gavel.desktop.screens.sale.clerk.ClerkKey;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.KeyNames;

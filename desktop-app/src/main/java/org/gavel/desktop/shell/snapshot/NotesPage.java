@@ -15,7 +15,7 @@ import javafx.scene.layout.VBox;
 import javafx.scene.transform.Transform;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.screens.timeline.PrintedDiagram;
 import org.gavel.desktop.ui.BoardLine;

@@ -15,7 +15,7 @@ import org.gavel.node.tools.recording.EarlierEvents;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 import org.junit.jupiter.api.Test;
 
 class ScriptWriterTest {

@@ -12,7 +12,7 @@ import org.gavel.protocol.explain.ElectionMessage;
 import org.gavel.protocol.explain.FailoverTime;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Succession;
 
 /** Compares the count and the times of a told election with what the simulator saw. */

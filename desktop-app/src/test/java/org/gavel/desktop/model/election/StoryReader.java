@@ -9,7 +9,6 @@ import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.ElectionsView;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.screens.timeline.DrawnElections;
 import org.gavel.node.verification.simulation.World;
@@ -18,8 +17,8 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.WatchListener;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** A watcher on a machine of its own, which feeds the app's model and keeps all events for {@code explain}. */
 final class StoryReader implements WatchListener {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import org.gavel.desktop.model.Election;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -14,8 +13,8 @@ import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.explain.ElectionMessage.Kind;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import org.gavel.desktop.feed.Market;
-import org.gavel.desktop.model.Countdown;
+import org.gavel.desktop.model.faults.Countdown;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.testing.ManualClock;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Arrays;
 import java.util.List;
 import org.gavel.protocol.client.AuctionList;
-import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.status.CatalogueStatus;
 import org.junit.jupiter.api.Test;
 
 class ItemSearchModelTest {

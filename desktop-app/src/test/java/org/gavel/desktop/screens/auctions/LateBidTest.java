@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import javafx.scene.control.Button;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
-import org.gavel.protocol.auction.LateBid;
+import org.gavel.protocol.auction.history.LateBid;
 import org.junit.jupiter.api.Test;
 
 class LateBidTest extends AuctionsWindow {

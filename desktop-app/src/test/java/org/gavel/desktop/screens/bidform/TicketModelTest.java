@@ -2,7 +2,7 @@ package org.gavel.desktop.screens.bidform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.bidform.BidFormModel.Phase;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.client.BidResult;

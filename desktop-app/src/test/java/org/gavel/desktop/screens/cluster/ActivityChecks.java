@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceKind;
 
 /** Checks that each line of the Activity list has happened. */
 final class ActivityChecks {

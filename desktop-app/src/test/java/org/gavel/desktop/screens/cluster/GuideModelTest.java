@@ -10,7 +10,7 @@ import java.util.List;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.ClusterModel;
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
@@ -20,7 +20,7 @@ import org.gavel.node.tools.recording.InferredElections;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the guide offers and ticks, without a window. */

@@ -12,7 +12,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.MachineView;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.Partition;
-import org.gavel.desktop.model.Split;
+import org.gavel.desktop.model.faults.Split;
 import org.gavel.desktop.screens.cluster.FaultyCluster.Shape;
 import org.gavel.desktop.shell.bars.Header;
 import org.gavel.node.verification.simulation.SimulatedNode;

@@ -21,7 +21,7 @@ import org.gavel.desktop.screens.cluster.Latecomers.Witness;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.GroupState;
+import org.gavel.protocol.client.status.GroupState;
 import org.gavel.protocol.monitor.AccountWords;
 import org.gavel.protocol.monitor.GroupAccount;
 

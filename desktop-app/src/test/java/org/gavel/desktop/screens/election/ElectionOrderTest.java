@@ -17,16 +17,16 @@ import java.util.stream.LongStream;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
-import org.gavel.desktop.model.ReportedLog;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Flight;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.model.election.Step;
+import org.gavel.desktop.model.log.ReportedLog;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.GroupAccount;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

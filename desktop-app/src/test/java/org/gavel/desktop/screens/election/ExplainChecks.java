@@ -12,7 +12,7 @@ import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceKind;
 
 /** Compares what {@code explain} says with the simulation, when all machines answer and when any one does not. */
 final class ExplainChecks {

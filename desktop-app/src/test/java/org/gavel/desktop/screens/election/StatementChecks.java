@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Role;
-import org.gavel.desktop.model.Split;
 import org.gavel.desktop.model.election.Flight;
+import org.gavel.desktop.model.faults.Split;
 import org.gavel.desktop.shell.bars.Header;
 import org.gavel.protocol.identity.Uid;
 

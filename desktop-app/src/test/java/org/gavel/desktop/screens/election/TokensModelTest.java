@@ -11,7 +11,7 @@ import org.gavel.desktop.model.election.ScriptWriter;
 import org.gavel.desktop.model.election.Step;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.wire.ElectionRecord.Discard;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

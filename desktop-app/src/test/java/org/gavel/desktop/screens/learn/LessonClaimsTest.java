@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.NodeView;
-import org.gavel.desktop.model.Split;
+import org.gavel.desktop.model.faults.Split;
 import org.gavel.desktop.screens.learn.PlayedLesson.Page;
 import org.gavel.desktop.screens.learn.lesson.Diagram;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Arrow;

@@ -12,8 +12,8 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ScrollPane;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterModel;
-import org.gavel.desktop.model.LogCell;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.log.LogCell;
 import org.gavel.desktop.model.replay.ReplayFeed;
 import org.gavel.desktop.screens.learn.lesson.Diagram;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Row;
@@ -28,7 +28,7 @@ import org.gavel.node.verification.mutation.BrokenRule;
 import org.gavel.node.verification.mutation.LogFrame;
 import org.gavel.node.verification.mutation.RuleFinding;
 import org.gavel.node.verification.mutation.RuleSearch;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

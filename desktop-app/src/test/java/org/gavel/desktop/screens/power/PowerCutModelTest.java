@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.ClusterModel;
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.power.PowerReport.Figure;
 import org.gavel.desktop.screens.power.PowerReport.Stage;
 import org.gavel.desktop.testing.SampleElection;
@@ -18,7 +18,7 @@ import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 import org.junit.jupiter.api.Test;
 
 class PowerCutModelTest {

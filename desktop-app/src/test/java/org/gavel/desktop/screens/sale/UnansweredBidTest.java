@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import org.gavel.desktop.model.MoneyFormat;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Outcome;

@@ -6,8 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.gavel.node.tools.recording.EarlierEvents;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 import org.junit.jupiter.api.Test;
 
 /** Checks the labels of commands that overlap, and of messages without a receipt. */

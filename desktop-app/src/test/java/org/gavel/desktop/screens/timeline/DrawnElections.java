@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 import javafx.scene.Node;
 import javafx.scene.Scene;
-import org.gavel.desktop.model.Election;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.protocol.explain.ElectionMessage;
 

@@ -16,7 +16,7 @@ import javafx.scene.text.Text;
 import org.assertj.core.api.SoftAssertions;
 import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Election;
+import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.screens.timeline.PrintedDiagram;
 import org.gavel.desktop.shell.NotesExport;
 import org.gavel.desktop.testing.BusyLab;

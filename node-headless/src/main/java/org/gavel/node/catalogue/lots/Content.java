@@ -6,8 +6,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.gavel.node.catalogue.lots.table.Row;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.text.Digits;
-import org.gavel.protocol.text.Money;
 
 /** Judges from the cells of a column which meanings it can have. */
 final class Content {

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.gavel.node.catalogue.lots.table.Row;
-import org.gavel.protocol.text.Currencies;
+import org.gavel.protocol.money.Currencies;
 
 /** Finds the one currency that the headers and the cells of a list's amounts name. */
 final class ListCurrency {

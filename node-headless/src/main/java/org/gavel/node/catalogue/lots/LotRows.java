@@ -16,8 +16,8 @@ import org.gavel.node.catalogue.lots.table.Row;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.PriceRules;
-import org.gavel.protocol.text.Categories;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
+import org.gavel.protocol.notation.Categories;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.text.Plurals;
 

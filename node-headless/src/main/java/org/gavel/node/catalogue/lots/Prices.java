@@ -8,14 +8,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.table.Row;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.text.Digits;
-import org.gavel.protocol.text.Money;
 
 /**
  * Parses the amounts of one list. On its own, {@code 1.250} may mean 1250 or 1.25. A list has one author, however, so
  * {@code 45,00} in another row reveals the decimal mark.
  */
-final class Prices {
+public final class Prices {
     private static final Pattern DECIMALS = Pattern.compile("\\D*(?:.*\\d)?([.,])\\d{1,2}\\D*");
     private static final Pattern GROUPS = Pattern.compile(".*\\d([.,])\\d{3}\\1\\d{3}\\D*");
     private static final Pattern AMBIGUOUS = Pattern.compile("(\\D*[1-9]\\d{0,2})([.,])(\\d{3}\\D*)");

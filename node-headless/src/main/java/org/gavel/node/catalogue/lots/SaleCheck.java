@@ -2,7 +2,7 @@ package org.gavel.node.catalogue.lots;
 
 import java.util.List;
 import java.util.Optional;
-import org.gavel.protocol.auction.LotValidation;
+import org.gavel.protocol.auction.sale.LotValidation;
 
 /** Finds what a sale would refuse in a list that was read without mistakes. */
 public final class SaleCheck {

@@ -3,8 +3,8 @@ package org.gavel.node.catalogue.lots;
 import java.util.List;
 import java.util.Objects;
 import org.gavel.node.catalogue.lots.table.Row;
-import org.gavel.protocol.text.AmountNotation;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.AmountNotation;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.text.PlainText;
 
 /**

@@ -12,7 +12,7 @@ import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.text.Sellers;
+import org.gavel.protocol.notation.Sellers;
 
 /**
  * What one row of a list does to a sale.

@@ -14,14 +14,14 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClerkCommands;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
-import org.gavel.protocol.auction.LotValidation;
 import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.sale.LotValidation;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
-import org.gavel.protocol.text.AmountNotation;
-import org.gavel.protocol.text.Currencies;
+import org.gavel.protocol.money.AmountNotation;
+import org.gavel.protocol.money.Currencies;
 
 /**
  * A person's change of one lot, or a new lot. Only the parts that the person has changed are applied to the lot as it

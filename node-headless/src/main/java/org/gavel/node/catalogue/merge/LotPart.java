@@ -3,7 +3,7 @@ package org.gavel.node.catalogue.merge;
 import java.util.function.Function;
 import org.gavel.node.catalogue.lots.TypedCells;
 import org.gavel.protocol.auction.SaleLot;
-import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.money.AmountNotation;
 
 /** What a person can type about a lot. A value is a string, or a long in which 0 stands for none. */
 public enum LotPart {

@@ -14,14 +14,14 @@ import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.lots.Meaning;
 import org.gavel.node.catalogue.merge.LotChange.Kind;
-import org.gavel.protocol.auction.LotValidation;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.sale.LotValidation;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
-import org.gavel.protocol.text.Currencies;
-import org.gavel.protocol.text.LotNumbers;
+import org.gavel.protocol.money.Currencies;
+import org.gavel.protocol.notation.LotNumbers;
 
 /**
  * What a list would add to a sale and change in it. Rows are matched by lot number. Without lot numbers they are

@@ -13,8 +13,8 @@ import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
-import org.gavel.protocol.text.Currencies;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Currencies;
+import org.gavel.protocol.money.Money;
 
 /**
  * The first step of opening a sale, which the list and {@code begin} follow. Any step can time out, so a repeat takes

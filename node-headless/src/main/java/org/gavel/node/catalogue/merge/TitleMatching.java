@@ -15,10 +15,10 @@ import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.text.Categories;
+import org.gavel.protocol.notation.Categories;
+import org.gavel.protocol.notation.Sellers;
 import org.gavel.protocol.text.Digits;
 import org.gavel.protocol.text.Names;
-import org.gavel.protocol.text.Sellers;
 
 /** Gives the rows of a list without lot numbers the numbers of the lots with the same titles, or unused numbers. */
 final class TitleMatching {

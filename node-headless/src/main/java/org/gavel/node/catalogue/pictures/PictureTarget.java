@@ -10,7 +10,7 @@ import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.RefusedException;
-import org.gavel.protocol.text.LotNumbers;
+import org.gavel.protocol.notation.LotNumbers;
 import org.gavel.protocol.web.LotPicture;
 
 /**

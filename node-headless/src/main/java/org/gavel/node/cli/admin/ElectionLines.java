@@ -13,8 +13,8 @@ import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.MonitorJson;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceJson;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.Succession;
 
@@ -108,6 +108,6 @@ record ElectionLines(NodeNameIndex names, ZoneId zone) {
                         "recoveryMs",
                         known(account.phases().recoveryMs())),
                 "events",
-                events == null ? null : JsonParser.parseString(MonitorJson.write(events))));
+                events == null ? null : JsonParser.parseString(TraceJson.write(events))));
     }
 }

@@ -5,10 +5,10 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import java.util.List;
-import org.gavel.protocol.auction.AuctionSnapshot;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.HighBid;
 import org.gavel.protocol.auction.RelayedBid;
+import org.gavel.protocol.auction.state.AuctionSnapshot;
 
 /**
  * Removes from a stored command or snapshot what {@code log print} must not show: maxima, the hashes of tokens, short

@@ -12,7 +12,7 @@ import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.EndMaximums;
 import org.gavel.protocol.auction.RelayedBid;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.text.PlainText;
 
 /** Prints one log file of a node as text, with one line for each change from {@link StoredChanges}. */

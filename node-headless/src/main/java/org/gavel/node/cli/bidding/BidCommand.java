@@ -23,7 +23,7 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.ledger.Amount;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

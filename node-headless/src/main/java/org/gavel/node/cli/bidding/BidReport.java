@@ -4,7 +4,7 @@ import com.google.gson.JsonObject;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.Outcome;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.wire.Json;
 
 /**

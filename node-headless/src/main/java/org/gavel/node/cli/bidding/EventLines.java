@@ -18,7 +18,7 @@ import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.Outcome;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.wire.Json;
 
 /** An event of an auction as a line, for people or as JSON. */

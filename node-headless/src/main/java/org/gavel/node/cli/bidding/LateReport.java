@@ -7,9 +7,9 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.HistoryLine.Person;
-import org.gavel.protocol.auction.LateBid;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.history.LateBid;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.SaleInfo;
 

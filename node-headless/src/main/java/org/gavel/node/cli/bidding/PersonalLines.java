@@ -7,7 +7,7 @@ import org.gavel.node.cli.output.Tables;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.client.SaleInfo;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 
 /** Prints what no event holds between the lines of {@code join}: the reader's own maxima, and buy-now offers. */
 final class PersonalLines {

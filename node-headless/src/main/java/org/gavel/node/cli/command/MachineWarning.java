@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.cli.output.Lines;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.protocol.client.MachineRisk;
+import org.gavel.protocol.client.status.MachineRisk;
 
 /** Tells a seller what the loss of one machine would stop, in the words of {@code status}. */
 public final class MachineWarning {

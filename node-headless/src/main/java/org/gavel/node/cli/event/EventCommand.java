@@ -16,7 +16,7 @@ import org.gavel.node.event.LocalChecks;
 import org.gavel.node.event.SavedEvent;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.text.SystemText;
-import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.money.AmountNotation;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.wire.Json;

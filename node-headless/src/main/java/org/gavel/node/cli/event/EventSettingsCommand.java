@@ -9,7 +9,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.EventSettings;
 import org.gavel.node.text.language.EventLocales;
 import org.gavel.protocol.ledger.Amount;
-import org.gavel.protocol.text.Currencies;
+import org.gavel.protocol.money.Currencies;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.ContactRequest;
 import org.gavel.protocol.web.PaymentNote;

@@ -19,7 +19,7 @@ import org.gavel.node.event.LocalChecks;
 import org.gavel.node.event.SavedEvent;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NoClusterException;
-import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.money.AmountNotation;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;

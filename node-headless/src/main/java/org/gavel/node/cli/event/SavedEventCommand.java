@@ -10,7 +10,7 @@ import org.gavel.node.event.EventException;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventService;
 import org.gavel.node.event.Events;
-import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.money.AmountNotation;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;

@@ -9,7 +9,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.NewItem;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -20,7 +20,7 @@ import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Gap;
 import org.gavel.protocol.ledger.Ledger;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;

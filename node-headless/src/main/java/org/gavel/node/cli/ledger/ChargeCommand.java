@@ -6,7 +6,7 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
-import org.gavel.protocol.text.TypedAmount;
+import org.gavel.protocol.money.TypedAmount;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

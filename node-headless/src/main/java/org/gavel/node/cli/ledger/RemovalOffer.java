@@ -14,8 +14,8 @@ import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.notation.SaleTitles;
 import org.gavel.protocol.text.PlainText;
-import org.gavel.protocol.text.SaleTitles;
 
 /** Offers the person who has blocked a guest to remove that guest's bids, sale by sale. */
 final class RemovalOffer {

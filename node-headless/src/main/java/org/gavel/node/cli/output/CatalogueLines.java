@@ -4,7 +4,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import org.gavel.protocol.client.CatalogueStatus;
+import org.gavel.protocol.client.status.CatalogueStatus;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.text.Plurals;
 

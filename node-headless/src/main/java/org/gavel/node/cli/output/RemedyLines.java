@@ -6,10 +6,10 @@ import java.util.stream.Stream;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.ClusterStatus;
-import org.gavel.protocol.client.GroupVerdict;
-import org.gavel.protocol.client.KeptDownNode;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.Quorums;
+import org.gavel.protocol.client.status.GroupVerdict;
+import org.gavel.protocol.client.status.KeptDownNode;
 import org.gavel.protocol.text.PlainText;
 
 /** Words what ends a pause, for {@code status}. What loses nothing comes first. */

@@ -3,7 +3,7 @@ package org.gavel.node.cli.output;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import org.jline.utils.AttributedString;
 
 /**

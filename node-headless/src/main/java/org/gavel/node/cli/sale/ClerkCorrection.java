@@ -7,9 +7,9 @@ import org.gavel.node.client.prompts.CorrectionDoubts;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
-import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.money.AmountNotation;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.text.Digits;
-import org.gavel.protocol.text.Money;
 
 /**
  * A {@code correct} or {@code void} that a clerk typed. It may also be written like the command {@code correct}, with

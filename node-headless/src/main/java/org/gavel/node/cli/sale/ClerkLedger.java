@@ -13,14 +13,14 @@ import org.gavel.node.client.ClerkNaming;
 import org.gavel.node.client.ClerkRefund;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Undone;
-import org.gavel.protocol.client.RoomPaddles;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.client.requests.RoomPaddles;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
-import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.money.AmountNotation;
 
 /** Connects a clerk to the event's ledger, which knows the guests of other sales and takes late corrections. */
 final class ClerkLedger {

@@ -15,7 +15,7 @@ import org.gavel.node.client.ClerkCommands;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.Json;
 

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.client.Quote;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 
 /**
  * Holds the question that the terminal and the desktop app ask before a bid that is probably a mistake, because an

@@ -7,8 +7,8 @@ import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
-import org.gavel.protocol.text.AmountNotation;
-import org.gavel.protocol.text.Sellers;
+import org.gavel.protocol.money.AmountNotation;
+import org.gavel.protocol.notation.Sellers;
 
 /**
  * Finds the reasons to ask before a correction is recorded. Each is a full sentence, and an empty list means that no

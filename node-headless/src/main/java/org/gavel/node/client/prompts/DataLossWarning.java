@@ -3,7 +3,7 @@ package org.gavel.node.client.prompts;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 
 /**
  * Builds the warnings that the terminal and the desktop app show before {@code release} and {@code forget}. They say

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.LotPhase;
-import org.gavel.protocol.auction.WinnersClaim;
+import org.gavel.protocol.auction.sale.WinnersClaim;
 import org.gavel.protocol.client.ClosingTerms;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
@@ -22,7 +22,7 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.ledger.SecondChances;
-import org.gavel.protocol.text.AmountNotation;
+import org.gavel.protocol.money.AmountNotation;
 import org.gavel.protocol.text.Digits;
 
 /**

@@ -6,8 +6,8 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.Unit;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.gavel.node.server.replication.CommandMeter;
 import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.replication.CommandMeter;
 import org.gavel.protocol.wire.LogEntry;
 
 /** Counts and times bids at their auctioneer only, so that the sum over all nodes counts each bid once. */

@@ -3,7 +3,7 @@ package org.gavel.node.runtime.metrics;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** Counts infrequent events from the node's trace. */
 final class EventMeter {

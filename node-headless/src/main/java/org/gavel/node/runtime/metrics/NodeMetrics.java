@@ -19,7 +19,7 @@ import org.gavel.node.server.NodeInspection;
 import org.gavel.node.server.ServerNode;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.udp.UdpHost;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** Collects one node's metrics, and serves them over HTTP after {@link #start}. */
 public final class NodeMetrics implements AutoCloseable {

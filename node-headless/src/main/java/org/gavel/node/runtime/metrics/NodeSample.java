@@ -11,14 +11,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.gavel.node.server.NodeInspection;
 import org.gavel.node.server.auction.AuctionGroup;
-import org.gavel.node.server.replication.GroupStatus;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.node.server.state.directory.DirectoryEntry;
-import org.gavel.protocol.client.CatalogueStatus;
+import org.gavel.protocol.client.status.CatalogueStatus;
 import org.gavel.protocol.host.udp.UdpCounters;
 import org.gavel.protocol.link.LinkCounters;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.replication.GroupStatus;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.ring.Duty;
 
 /** A sample of a node's state and counters. It must be taken on the node's thread. */

@@ -9,19 +9,19 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gavel.node.server.context.MembershipPolicy;
-import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.RingState;
+import org.gavel.protocol.context.MembershipPolicy;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.AccountWords;
 import org.gavel.protocol.monitor.Accounting;
 import org.gavel.protocol.monitor.Beliefs;
 import org.gavel.protocol.monitor.GroupAccount;
-import org.gavel.protocol.monitor.GroupReport;
 import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.protocol.monitor.Observation;
-import org.gavel.protocol.monitor.Replicas;
+import org.gavel.protocol.replication.GroupReport;
+import org.gavel.protocol.replication.Replicas;
 
 /**
  * Gives {@link Accounting} what one node knows about the others.

@@ -8,19 +8,19 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
-import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.node.server.manager.StaffQueries;
-import org.gavel.node.server.membership.Membership;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.DirectoryState;
 import org.gavel.protocol.client.requests.BackupCalls;
 import org.gavel.protocol.client.requests.BackupStep;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.membership.Membership;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.Message;
 
 /** Gives an event's staff the state of the groups that this node leads, for a backup (rules.md). */

@@ -1,13 +1,13 @@
 package org.gavel.node.server.api;
 
 import org.gavel.node.server.manager.AuctionManager;
-import org.gavel.node.server.membership.ManagerRole;
-import org.gavel.node.server.membership.Membership;
-import org.gavel.node.server.membership.RingGroup;
-import org.gavel.node.server.membership.RingParticipant;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.membership.ManagerRole;
+import org.gavel.protocol.membership.Membership;
+import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.membership.RingParticipant;
 import org.gavel.protocol.ring.RingView;
 
 /**

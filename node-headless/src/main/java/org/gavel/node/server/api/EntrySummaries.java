@@ -1,13 +1,13 @@
 package org.gavel.node.server.api;
 
 import java.util.Map;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.monitor.EntrySummary;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 

@@ -11,27 +11,27 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
-import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.manager.ReplyCode;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
-import org.gavel.protocol.auction.AuctionState;
-import org.gavel.protocol.auction.BidHistory;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
-import org.gavel.protocol.auction.LateBid;
 import org.gavel.protocol.auction.RemovalPreview;
+import org.gavel.protocol.auction.history.BidHistory;
+import org.gavel.protocol.auction.history.LateBid;
+import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.requests.HistoryCalls;
 import org.gavel.protocol.client.requests.UnknownId;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.CorrectionLines;
 import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.ring.NodeJson;
 import org.gavel.protocol.seal.Operators;
 import org.gavel.protocol.wire.Json;
@@ -148,7 +148,7 @@ final class HistoryRequests {
                                 ? HistoryPage.Status.OVER
                                 : HistoryPage.Status.UNCONFIRMED,
                         lineage(current.ring().foundation(), current.ring().group()),
-                        paddle -> RemovalPreview.of(List.of(), history, paddle),
+                        paddle -> history.previewRemoval(List.of(), paddle),
                         (lot, paddle) -> new RemovalPreview(List.of(), List.of())));
     }
 

@@ -2,7 +2,7 @@ package org.gavel.node.server.api;
 
 import java.util.List;
 import java.util.Map;
-import org.gavel.protocol.client.KeptDownNode;
+import org.gavel.protocol.client.status.KeptDownNode;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;

@@ -1,6 +1,6 @@
 package org.gavel.node.server.api;
 
-import org.gavel.node.server.context.NodeContext;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Message;

@@ -8,12 +8,12 @@ import java.util.Objects;
 import java.util.WeakHashMap;
 import java.util.function.BiFunction;
 import java.util.stream.LongStream;
-import org.gavel.node.server.replication.GroupStatus;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.monitor.EntrySummary;
 import org.gavel.protocol.monitor.LogLine;
 import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.replication.GroupStatus;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.LogEntry;
 
 /** Describes the logs of one kind of group to monitors: briefly in each status, and page by page on request. */

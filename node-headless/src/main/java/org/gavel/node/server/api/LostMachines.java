@@ -2,7 +2,7 @@ package org.gavel.node.server.api;
 
 import java.util.List;
 import java.util.Map;
-import org.gavel.node.server.context.NodeContext;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeRef;

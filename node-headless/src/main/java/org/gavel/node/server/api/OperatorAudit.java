@@ -2,19 +2,19 @@ package org.gavel.node.server.api;
 
 import java.util.Map;
 import java.util.Optional;
-import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.manager.RequestArguments;
 import org.gavel.node.server.state.access.AccessCommand;
 import org.gavel.node.server.state.access.OperatorLog;
 import org.gavel.node.server.state.access.OperatorLog.Command;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.RequestKind;
 

@@ -1,7 +1,7 @@
 package org.gavel.node.server.api;
 
 import java.util.Map;
-import org.gavel.node.server.context.NodeContext;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;

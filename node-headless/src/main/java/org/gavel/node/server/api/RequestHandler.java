@@ -6,20 +6,20 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
-import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.node.server.manager.RequestArguments;
 import org.gavel.node.server.manager.StaffQueries;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.requests.ReplicaState;
 import org.gavel.protocol.client.requests.SurvivorReport;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.LogPage;
-import org.gavel.protocol.monitor.MonitorJson;
 import org.gavel.protocol.monitor.Watchers;
 import org.gavel.protocol.ring.Member;
+import org.gavel.protocol.trace.TraceJson;
 import org.gavel.protocol.wire.Compression;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.Message;
@@ -175,7 +175,7 @@ public final class RequestHandler {
     }
 
     private String logPage(Message.Request request) {
-        return MonitorJson.write(status.page(new LogPage.Query(
+        return TraceJson.write(status.page(new LogPage.Query(
                 Long.parseLong(RequestArguments.field(request, "group")),
                 Long.parseLong(RequestArguments.field(request, "fromIndex")))));
     }

@@ -1,7 +1,7 @@
 package org.gavel.node.server.api;
 
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.context.NodeControl;
+import org.gavel.protocol.context.NodeContext;
+import org.gavel.protocol.context.NodeControl;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.Message;

@@ -2,10 +2,10 @@ package org.gavel.node.server.api;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;

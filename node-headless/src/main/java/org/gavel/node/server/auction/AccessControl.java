@@ -1,7 +1,6 @@
 package org.gavel.node.server.auction;
 
 import java.util.Optional;
-import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.AuctionCommand;
@@ -9,6 +8,7 @@ import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.wire.MalformedException;

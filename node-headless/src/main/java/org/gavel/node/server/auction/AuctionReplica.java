@@ -1,15 +1,15 @@
 package org.gavel.node.server.auction;
 
 import java.util.function.Consumer;
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.replication.Configuration;
-import org.gavel.node.server.replication.GroupListener;
-import org.gavel.node.server.replication.GroupSettings;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.AuctionMachine;
-import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.auction.state.AuctionState;
+import org.gavel.protocol.context.NodeContext;
+import org.gavel.protocol.replication.Configuration;
+import org.gavel.protocol.replication.GroupListener;
+import org.gavel.protocol.replication.GroupSettings;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.LogTail;
 

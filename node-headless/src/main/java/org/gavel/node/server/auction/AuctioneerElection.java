@@ -2,13 +2,13 @@ package org.gavel.node.server.auction;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.membership.LeaderElection;
-import org.gavel.node.server.replication.Configuration;
-import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.membership.LeaderElection;
+import org.gavel.protocol.replication.Configuration;
+import org.gavel.protocol.replication.ReplicatedGroup;
 
 /**
  * Says who takes part in the election of an auctioneer. All members are candidates in the first election. In later

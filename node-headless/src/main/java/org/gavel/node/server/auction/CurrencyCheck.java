@@ -3,9 +3,9 @@ package org.gavel.node.server.auction;
 import java.util.Optional;
 import org.gavel.node.server.state.ClusterCurrency;
 import org.gavel.node.server.state.RingState;
-import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.NamedCurrency;
+import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.wire.Message;
 
 /** Has the log reject a command whose amounts were given in another currency than the auction's. */

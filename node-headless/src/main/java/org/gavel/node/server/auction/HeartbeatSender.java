@@ -3,11 +3,11 @@ package org.gavel.node.server.auction;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.Message;
 
 /**

@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.event.LedgerEntries;
-import org.gavel.protocol.auction.Amendments;
 import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.auction.sale.Amendments;
 import org.gavel.protocol.ledger.Bidder;
 
 /**

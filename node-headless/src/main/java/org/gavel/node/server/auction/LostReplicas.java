@@ -1,8 +1,8 @@
 package org.gavel.node.server.auction;
 
-import org.gavel.node.server.replication.Configuration;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.replication.Configuration;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
 

@@ -1,9 +1,9 @@
 package org.gavel.node.server.auction;
 
 import java.util.List;
-import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;

@@ -4,16 +4,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.gavel.node.server.account.NodeObserver;
-import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.RingState;
-import org.gavel.protocol.auction.AuctionState;
-import org.gavel.protocol.auction.SaleRecord;
 import org.gavel.protocol.auction.Standing;
+import org.gavel.protocol.auction.sale.SaleRecord;
+import org.gavel.protocol.auction.state.AuctionState;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.monitor.Accounting;
 import org.gavel.protocol.monitor.GroupAccount;
-import org.gavel.protocol.monitor.GroupReport;
-import org.gavel.protocol.monitor.MonitorJson;
+import org.gavel.protocol.replication.GroupReport;
+import org.gavel.protocol.trace.TraceJson;
 import org.gavel.protocol.wire.LogTail;
 import org.gavel.protocol.wire.Message;
 
@@ -81,7 +81,7 @@ public final class ReplicaReporter {
                 state.clockMs(Math.max(replica.clock().nowMs(), replica.log().lastTimeMs()));
         return new Message.CopyReport(
                 replica.auctionId(),
-                MonitorJson.write(group(isReachable)),
+                TraceJson.write(group(isReachable)),
                 standing.priceCents(),
                 standing.leaderName(),
                 standing.bids(),

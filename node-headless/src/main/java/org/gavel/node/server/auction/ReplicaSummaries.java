@@ -1,11 +1,11 @@
 package org.gavel.node.server.auction;
 
-import org.gavel.node.server.replication.ReplicatedGroup;
-import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.client.requests.ReplicaSummary;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.LogTail;
 
 /** Describes a replica to an operator who considers continuing the auction from it. */

@@ -2,8 +2,8 @@ package org.gavel.node.server.auction;
 
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.gavel.node.server.context.NodeContext;
 import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.wire.Message;
 

@@ -2,11 +2,11 @@ package org.gavel.node.server.auction;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.replication.Configuration;
-import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.replication.Configuration;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.Message;
 
 /**

@@ -5,13 +5,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.gavel.node.server.replication.Configuration;
 import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.heartbeat.PeerHealth;
 import org.gavel.protocol.heartbeat.PeerTable;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.replication.Configuration;
 
 /**
  * The members of one auction in ring order. It shows the node's table of health as the auction must see it. The state

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.replication.Configuration;
-import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.replication.Configuration;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
 

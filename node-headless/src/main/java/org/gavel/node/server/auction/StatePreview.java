@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.gavel.node.server.state.AuctionMachine;
-import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;

@@ -16,11 +16,11 @@ import org.gavel.node.server.state.items.CatalogueItem;
 import org.gavel.node.server.state.items.ItemChange;
 import org.gavel.node.server.state.items.ItemCommand;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.ImportResult;
 import org.gavel.protocol.client.ItemEdit;
 import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.NewItem;
+import org.gavel.protocol.client.status.CatalogueStatus;
 
 /**
  * Keeps the items in the ring's log. Any member can search its own copy at once. A change is a log entry, and the

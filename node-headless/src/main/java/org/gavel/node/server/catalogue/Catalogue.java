@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.ImportResult;
 import org.gavel.protocol.client.ItemEdit;
 import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.NewItem;
+import org.gavel.protocol.client.status.CatalogueStatus;
 
 /**
  * The items that a cluster can auction. Calls are made, and futures complete, on the node's thread. A future fails with

@@ -3,11 +3,11 @@ package org.gavel.node.server.catalogue;
 import java.util.function.Consumer;
 import org.gavel.node.catalogue.store.ItemStore;
 import org.gavel.node.catalogue.store.StoreExecutor;
-import org.gavel.node.server.context.NodeContext;
 import org.gavel.protocol.auction.PriceRules;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceKind;
 
 /** The manager's access to the external catalogue's database, and what it knows about the database's health. */
 final class DatabaseAccess {

@@ -9,7 +9,6 @@ import org.gavel.node.catalogue.store.ColumnNames;
 import org.gavel.node.catalogue.store.ItemClaim;
 import org.gavel.node.catalogue.store.ItemStore;
 import org.gavel.node.catalogue.store.StoreException;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
@@ -17,6 +16,7 @@ import org.gavel.node.server.state.items.Obligation;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.client.requests.UnknownId;
+import org.gavel.protocol.membership.RingGroup;
 
 /**
  * Takes an item from the database for an auction: finds its row before the ring's claim, and claims it in the database

@@ -9,19 +9,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.gavel.node.catalogue.store.ItemStore;
 import org.gavel.node.catalogue.store.StoreExecutor;
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.items.CatalogueItem;
 import org.gavel.node.server.state.items.ExternalItems;
 import org.gavel.node.server.state.items.Obligation;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.client.CatalogueStatus;
 import org.gavel.protocol.client.ImportResult;
 import org.gavel.protocol.client.ItemEdit;
 import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.NewItem;
+import org.gavel.protocol.client.status.CatalogueStatus;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.host.Timers;
+import org.gavel.protocol.membership.RingGroup;
 
 /**
  * A catalogue in a database, as the manager uses it (rules.md). The ring's log has the last word on the items that this

@@ -8,14 +8,14 @@ import java.util.function.Predicate;
 import org.gavel.node.catalogue.store.ItemClaim;
 import org.gavel.node.catalogue.store.ItemSale;
 import org.gavel.node.catalogue.store.ResultRevision;
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.items.ItemCommand;
 import org.gavel.node.server.state.items.LedgerMark;
 import org.gavel.node.server.state.items.Obligation;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.protocol.membership.RingGroup;
 
 /**
  * Makes the database's results follow the ledger. It compares the results at the ring's {@link LedgerMark} with the

@@ -10,11 +10,11 @@ import org.gavel.node.catalogue.store.ItemStore;
 import org.gavel.node.catalogue.store.ResultRevision;
 import org.gavel.node.catalogue.store.StoreException;
 import org.gavel.node.catalogue.store.StoreExecutor;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.items.ItemCommand;
 import org.gavel.node.server.state.items.Obligation;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.trace.TraceKind;
 
 /**
  * Carries out the results, revisions and releases that the ring has committed. Each is repeated until the database

@@ -3,13 +3,13 @@ package org.gavel.node.server.manager;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.membership.RingGroup;
 
 /**
  * The INM's answers to what changes something: what the ring's log says, a refusal included. A client whose answer was lost asks again under the same request id, perhaps

@@ -3,12 +3,12 @@ package org.gavel.node.server.manager;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.wire.Message;
 
 /** Holds what the auctioneers have reported to this manager. A new manager starts without any of it. */

@@ -1,14 +1,14 @@
 package org.gavel.node.server.manager;
 
 import java.util.Optional;
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.server.state.event.CheckoutDesk;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.DeskAdmission;
+import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.seal.Operators;
 
 /**

@@ -1,10 +1,10 @@
 package org.gavel.node.server.manager;
 
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.context.NodeSummary;
-import org.gavel.node.server.membership.RingGroup;
+import org.gavel.node.server.account.NodeSummary;
 import org.gavel.node.server.state.RingState;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.membership.RingGroup;
 
 /** Explains to a client why a ring that is still forming cannot serve its request yet. */
 public final class Founding {

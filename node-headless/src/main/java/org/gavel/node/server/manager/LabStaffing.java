@@ -4,17 +4,17 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Placement;
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.text.Plurals;
+import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Message;
 
 /**

@@ -2,17 +2,17 @@ package org.gavel.node.server.manager;
 
 import java.util.Map;
 import java.util.Optional;
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.access.AccessCommand;
 import org.gavel.node.server.state.access.OwnedNames;
 import org.gavel.node.server.state.access.OwnedNames.Owner;
 import org.gavel.node.server.state.command.RingCommand;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.text.Names;
 

@@ -2,7 +2,6 @@ package org.gavel.node.server.manager;
 
 import java.util.List;
 import java.util.function.Predicate;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.directory.DirectoryCommand;
@@ -13,6 +12,7 @@ import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.wire.Message;
 
 /**

@@ -9,13 +9,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Placement;
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Message;
 
 /**

@@ -1,14 +1,14 @@
 package org.gavel.node.server.manager;
 
 import java.util.List;
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.ClusterCommand;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.items.ItemCommand;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.host.Timers;
+import org.gavel.protocol.membership.RingGroup;
 
 /** Makes a new ring ready to sell: it gets its catalogue, and is marked as founded once it has enough members. */
 final class RingSetup {

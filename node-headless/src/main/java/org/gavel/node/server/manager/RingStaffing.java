@@ -1,11 +1,11 @@
 package org.gavel.node.server.manager;
 
 import java.util.List;
-import org.gavel.node.server.membership.MemberRules;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.membership.MemberRules;
 import org.gavel.protocol.wire.Message;
 
 /**

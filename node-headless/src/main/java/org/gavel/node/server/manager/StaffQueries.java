@@ -2,12 +2,12 @@ package org.gavel.node.server.manager;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.gavel.node.server.context.NodeContext;
-import org.gavel.node.server.membership.RingGroup;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.event.GuestSecrets;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.wire.Json;

@@ -11,17 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
-import org.gavel.node.server.replication.ReplayedLog;
-import org.gavel.node.server.replication.SnapshotImage;
 import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.SalvagedRing;
-import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
+import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.replication.ReplayedLog;
+import org.gavel.protocol.replication.SnapshotImage;
 import org.gavel.protocol.wire.MalformedException;
 
 /**

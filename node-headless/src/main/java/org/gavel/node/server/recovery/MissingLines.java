@@ -8,10 +8,10 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gavel.protocol.auction.BidHistory;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.HistoryLine.Kind;
 import org.gavel.protocol.auction.HistoryLine.Source;
+import org.gavel.protocol.auction.history.BidHistory;
 import org.gavel.protocol.identity.Uid;
 
 /** Finds the commands that one history of an auction has, and another lacks. */

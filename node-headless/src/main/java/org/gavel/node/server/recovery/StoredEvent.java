@@ -7,18 +7,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.gavel.node.server.context.PersistentState;
-import org.gavel.node.server.context.StoredAuctions;
-import org.gavel.node.server.replication.ReplayedLog;
 import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.node.server.state.directory.DirectoryEntry;
-import org.gavel.protocol.auction.AuctionState;
+import org.gavel.protocol.auction.state.AuctionState;
+import org.gavel.protocol.context.PersistentState;
+import org.gavel.protocol.context.StoredAuctions;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.StoreContents;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.replication.ReplayedLog;
 import org.gavel.protocol.wire.MalformedException;
 
 /** An event as far as it can be read from the logs of a node that is not running. */

@@ -2,13 +2,13 @@ package org.gavel.node.server.state;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import org.gavel.node.server.replication.LazyOutcome;
-import org.gavel.node.server.replication.StateMachine;
-import org.gavel.protocol.auction.AuctionSnapshot;
-import org.gavel.protocol.auction.AuctionState;
-import org.gavel.protocol.auction.BidHistory;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Outcome;
+import org.gavel.protocol.auction.history.BidHistory;
+import org.gavel.protocol.auction.state.AuctionSnapshot;
+import org.gavel.protocol.auction.state.AuctionState;
+import org.gavel.protocol.replication.LazyOutcome;
+import org.gavel.protocol.replication.StateMachine;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 

@@ -1,11 +1,11 @@
 package org.gavel.node.server.state;
 
 import com.google.gson.JsonObject;
-import org.gavel.node.server.membership.Dissolution;
 import org.gavel.node.server.state.command.RequestedCommand;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.protocol.client.RefusalCode;
+import org.gavel.protocol.membership.Dissolution;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;

@@ -13,7 +13,7 @@ import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Change;
-import org.gavel.protocol.text.Currencies;
+import org.gavel.protocol.money.Currencies;
 import org.gavel.protocol.text.PlainText;
 
 /**

@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.gavel.protocol.text.NumberStyle;
+import org.gavel.protocol.money.NumberStyle;
 import org.gavel.protocol.text.PlainText;
 
 /** The languages and regions that an event can have, which are those that {@link NumberStyle} or Java knows. */

@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.gavel.node.text.Markup;
 import org.gavel.protocol.ledger.Guest;
-import org.gavel.protocol.text.AmountFormat;
-import org.gavel.protocol.text.NumberStyle;
+import org.gavel.protocol.money.AmountFormat;
+import org.gavel.protocol.money.NumberStyle;
 
 /**
  * Words what guests read on paper and on the projector. Java has no plural rules, so these messages use none.

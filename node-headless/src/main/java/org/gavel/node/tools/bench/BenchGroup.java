@@ -39,10 +39,10 @@ import org.gavel.protocol.host.disk.FileNames;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.ClusterKey;
 import org.gavel.protocol.seal.Phrase;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** One manager and a group of four as processes, with an auction that outlasts the benchmark. */
 final class BenchGroup implements AutoCloseable {

@@ -3,8 +3,8 @@ package org.gavel.node.tools.bench;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /**
  * Divides a failover by the nodes' events. All processes of a benchmark share one clock.

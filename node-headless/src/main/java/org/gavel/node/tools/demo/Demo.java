@@ -32,9 +32,9 @@ import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.MonitorJson;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceJson;
 
 /** The demonstration, from the first process to the verdict. */
 final class Demo implements AutoCloseable {
@@ -109,7 +109,7 @@ final class Demo implements AutoCloseable {
 
     /** Every kept trace event, for those who want to know exactly. */
     List<String> traceLines() {
-        return cluster.eventsSince(0).stream().map(event -> MonitorJson.write(List.of(event))).map(array -> array.substring(1, array.length() - 1)).toList();
+        return cluster.eventsSince(0).stream().map(event -> TraceJson.write(List.of(event))).map(array -> array.substring(1, array.length() - 1)).toList();
     }
 
     private Verdict withOwnComplaints(Verdict v) {

@@ -8,8 +8,8 @@ import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceKind;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
+import org.gavel.protocol.trace.TraceKind;
 
 /** For people: short paragraphs, a line a fact. */
 final class TextReport implements DemoReport {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.gavel.protocol.explain.MessageKey;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** Orders events that have no logical time: by their wall clocks, but with no receipt before its sending. */
 final class CausalOrder {

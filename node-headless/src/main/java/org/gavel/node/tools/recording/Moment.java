@@ -1,7 +1,7 @@
 package org.gavel.node.tools.recording;
 
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /**
  * One thing that a window heard: a status, an event, or that a node is lost. Just one of the three is there.

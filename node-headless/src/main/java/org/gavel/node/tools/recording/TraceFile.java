@@ -20,7 +20,8 @@ import org.gavel.node.text.SavedText;
 import org.gavel.protocol.monitor.MonitorJson;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.RecordingLines;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceJson;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -162,7 +163,7 @@ public final class TraceFile {
             return Moment.of(atMs, status);
         }
         if (line.has("event")) {
-            TraceEvent event = parseReport(line, "event", json -> MonitorJson.readEvents("[" + json + "]")
+            TraceEvent event = parseReport(line, "event", json -> TraceJson.readEvents("[" + json + "]")
                     .get(0));
             return Moment.of(atMs, earlier.next(event));
         }

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.text.Plurals;
 
 /**

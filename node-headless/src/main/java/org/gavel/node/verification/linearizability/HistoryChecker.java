@@ -16,7 +16,7 @@ import org.gavel.node.verification.linearizability.HistoryEvent.Type;
 import org.gavel.node.verification.linearizability.Linearizer.Deepest;
 import org.gavel.node.verification.linearizability.Linearizer.End;
 import org.gavel.protocol.auction.SaleWay;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.wire.Json;
 
 /** Judges histories, auction by auction: an auction's order is its own, so each may be judged alone (Herlihy and Wing, locality). */

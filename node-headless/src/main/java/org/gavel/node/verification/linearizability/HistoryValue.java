@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.StreamSupport;
 import org.gavel.node.text.Spelling;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 

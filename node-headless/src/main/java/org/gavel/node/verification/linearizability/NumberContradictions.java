@@ -1,7 +1,7 @@
 package org.gavel.node.verification.linearizability;
 
 import java.util.List;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 
 /**
  * Finds contradictions in the answers' sequence numbers: two answers with the same number, a later answer with a lower

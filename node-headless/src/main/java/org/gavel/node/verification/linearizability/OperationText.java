@@ -1,7 +1,7 @@
 package org.gavel.node.verification.linearizability;
 
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 
 /** Describes operations and answers in auction terms. */
 record OperationText(LineDetails notes) {

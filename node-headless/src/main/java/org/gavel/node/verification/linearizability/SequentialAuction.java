@@ -9,7 +9,7 @@ import org.gavel.node.verification.prices.Lead;
 import org.gavel.node.verification.prices.Move;
 import org.gavel.node.verification.prices.ReferencePrices;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 
 /**
  * The rules of rules.md for one client at a time: what each operation must answer at a place of the order, and what it leaves

@@ -13,7 +13,7 @@ import org.gavel.protocol.auction.Purchases;
 import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 
 /**
  * The sequential specification of one lot: how bidders, clerks and the clock change it.

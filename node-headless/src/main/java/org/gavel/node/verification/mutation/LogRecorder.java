@@ -17,7 +17,7 @@ import org.gavel.node.verification.simulation.LoggedBid;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.wire.LogEntry;
 
 /** Records a frame whenever a replica's log or role changes, and explains which log a new auctioneer adopts. */

@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.Operation;
 import org.gavel.node.verification.simulation.OperationObserver;
 import org.gavel.node.verification.simulation.SimulatedClient;
@@ -17,7 +16,8 @@ import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.StartResult;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.LogEntry;
 
 /** Records what clients are told, and detects the failures they would notice: a lost bid or an item sold twice. */

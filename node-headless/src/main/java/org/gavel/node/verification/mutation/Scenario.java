@@ -11,7 +11,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceKind;
 
 /**
  * A small simulated auction that is easy to follow: a few nodes, one lamp, three bidders and one {@link FaultScript}. A

@@ -3,7 +3,7 @@ package org.gavel.node.verification.prices;
 import java.util.function.LongUnaryOperator;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 
 /**
  * Computes what a bid, a maximum or a buy-now does to an open lot or item.

@@ -5,7 +5,7 @@ import java.util.List;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 

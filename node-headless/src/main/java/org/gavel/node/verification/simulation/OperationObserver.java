@@ -2,8 +2,8 @@ package org.gavel.node.verification.simulation;
 
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.client.AuctionEvent;
-import org.gavel.protocol.client.RelayAnswer;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.client.relay.RelayAnswer;
 import org.gavel.protocol.web.WebGuest;
 
 /**

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.gavel.protocol.client.RefusedException;
-import org.gavel.protocol.client.WebCalls;
+import org.gavel.protocol.client.requests.WebCalls;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.ShortCode;

@@ -3,13 +3,13 @@ package org.gavel.node.verification.simulation;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.gavel.node.server.replication.ReplayedLog;
-import org.gavel.node.server.replication.SnapshotImage;
 import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.replication.ReplayedLog;
+import org.gavel.protocol.replication.SnapshotImage;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.node.server.auction.AuctionGroup;
-import org.gavel.node.server.context.NodeSettings;
-import org.gavel.node.server.context.PersistentState;
+import org.gavel.protocol.context.NodeSettings;
+import org.gavel.protocol.context.PersistentState;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.simulation.DiskImage;
 import org.gavel.protocol.host.simulation.Faults;
@@ -22,8 +22,8 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.wire.Acceptor;
 
 /**

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.gavel.node.web.http.Problem;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 
 /** Reads a request's flat JSON object strictly, because a guess about a bid could cost a guest money. */
 final class RequestFields {

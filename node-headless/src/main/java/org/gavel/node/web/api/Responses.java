@@ -11,8 +11,8 @@ import org.gavel.node.web.view.EventView;
 import org.gavel.node.web.view.LotView;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.protocol.auction.LotField;
-import org.gavel.protocol.text.Currencies;
-import org.gavel.protocol.text.NumberStyle;
+import org.gavel.protocol.money.Currencies;
+import org.gavel.protocol.money.NumberStyle;
 import org.gavel.protocol.web.PaymentNote;
 import org.gavel.protocol.wire.Json;
 

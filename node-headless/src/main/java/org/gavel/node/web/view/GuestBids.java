@@ -7,8 +7,8 @@ import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.NoAnswerException;
-import org.gavel.protocol.client.RelayAnswer;
-import org.gavel.protocol.text.Currencies;
+import org.gavel.protocol.client.relay.RelayAnswer;
+import org.gavel.protocol.money.Currencies;
 
 /** Translates a guest's offer into a relayed bid, and the auction's answer into one for the guest. */
 final class GuestBids {

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gavel.protocol.client.AuctionRelay;
+import org.gavel.protocol.client.relay.AuctionRelay;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bidder;

@@ -11,8 +11,8 @@ import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.client.AuctionClient;
-import org.gavel.protocol.client.AuctionRelay;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.relay.AuctionRelay;
 import org.gavel.protocol.identity.Uid;
 
 /**

@@ -6,8 +6,8 @@ import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.HistoryLine.Person;
 import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
-import org.gavel.protocol.auction.LateBid;
 import org.gavel.protocol.auction.RelayedBid;
+import org.gavel.protocol.auction.history.LateBid;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.identity.Uid;
 

@@ -13,8 +13,8 @@ import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.ledger.SellerNames;
-import org.gavel.protocol.text.Categories;
-import org.gavel.protocol.text.Sellers;
+import org.gavel.protocol.notation.Categories;
+import org.gavel.protocol.notation.Sellers;
 
 /** Turns the lots of one sale into views, and keeps the seqs of each lot's latest changes. */
 final class LotTable {

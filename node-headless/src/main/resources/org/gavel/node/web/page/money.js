@@ -1,4 +1,4 @@
-// Writes and reads amounts by the rules of org.gavel.protocol.text.AmountFormat.
+// Writes and reads amounts by the rules of org.gavel.protocol.money.AmountFormat.
 import { plainDigits } from "./digits.js";
 import { locale, t } from "./locale.js";
 import { verbatim } from "./text.js";

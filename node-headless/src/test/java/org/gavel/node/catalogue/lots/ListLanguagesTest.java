@@ -12,7 +12,7 @@ import java.util.Locale;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.SaleResult;
-import org.gavel.protocol.text.LotNumbers;
+import org.gavel.protocol.notation.LotNumbers;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.GuestContacts;
 import org.junit.jupiter.api.Test;

@@ -19,7 +19,7 @@ import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -23,7 +23,7 @@ import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.RecordingLines;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.wire.Succession;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.client.Quote;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

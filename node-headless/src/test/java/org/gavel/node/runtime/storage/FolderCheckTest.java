@@ -18,7 +18,7 @@ import org.gavel.node.runtime.storage.FolderCheck.Finding;
 import org.gavel.node.runtime.storage.FolderCheck.Kind;
 import org.gavel.node.runtime.storage.FolderHarm.Harm;
 import org.gavel.node.runtime.storage.FolderHarm.Target;
-import org.gavel.node.server.context.StoredDoubt;
+import org.gavel.protocol.context.StoredDoubt;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.disk.Fsync;
 import org.gavel.protocol.host.disk.StoreContents;

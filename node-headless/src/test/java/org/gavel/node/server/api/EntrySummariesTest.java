@@ -21,6 +21,7 @@ import org.gavel.protocol.monitor.LogLine;
 import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.MonitorJson;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.trace.TraceJson;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,7 +57,7 @@ class EntrySummariesTest {
 
         for (SimulatedNode node :
                 List.of(world.active(LAMP), world.followers(LAMP).get(0))) {
-            NodeStatus status = MonitorJson.readStatus(MonitorJson.write(node.status()));
+            NodeStatus status = MonitorJson.readStatus(TraceJson.write(node.status()));
             assertThat(status.auction().entries())
                     .hasSameSizeAs(status.auction().tail())
                     .endsWith(new EntrySummary("bid", 9_000L), EntrySummary.REJECTED);
@@ -106,7 +107,7 @@ class EntrySummariesTest {
 
     @Test
     void shouldRefuseAReportWhoseEntriesDoNotMatchItsTail() {
-        String json = MonitorJson.write(world.active(LAMP).status());
+        String json = TraceJson.write(world.active(LAMP).status());
         for (String broken : List.of(
                 json.replace("\"kind\":\"open\"", ""),
                 json.replace("\"entries\":[", "\"entries\":[{\"kind\":\"bid\"},"))) {

@@ -17,7 +17,7 @@ import org.gavel.node.verification.simulation.SimulatedDatabase.Fate;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.client.CatalogueStatus;
+import org.gavel.protocol.client.status.CatalogueStatus;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
-import org.gavel.node.TestProfile;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.node.server.state.directory.DirectoryCommand;
@@ -23,6 +22,7 @@ import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.testing.RingViews;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Test;
 
 /**

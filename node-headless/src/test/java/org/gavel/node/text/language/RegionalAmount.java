@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
-import org.gavel.protocol.text.AmountFormat;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.AmountFormat;
+import org.gavel.protocol.money.Money;
 
 /** Is one sample of the tests that write amounts and read them back. */
 public record RegionalAmount(String tag, String currency, long cents, boolean billed) {

@@ -11,7 +11,7 @@ import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.wire.ElectionCause;
 import org.gavel.protocol.wire.ElectionCause.Kind;
 import org.gavel.protocol.wire.ElectionRecord;

@@ -1,7 +1,7 @@
 package org.gavel.node.verification.fuzzing;
 
 import java.util.List;
-import org.gavel.node.TestProfile;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 

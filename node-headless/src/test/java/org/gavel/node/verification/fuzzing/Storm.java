@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import org.gavel.node.server.replication.InvariantViolation;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.host.simulation.SimulatedHost;
+import org.gavel.protocol.replication.InvariantViolation;
 
 /** One rain on one cluster with one auction after the other. */
 final class Storm {

@@ -6,12 +6,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.gavel.protocol.auction.AuctionCommand;
-import org.gavel.protocol.auction.AuctionSnapshot;
-import org.gavel.protocol.auction.AuctionState;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Outcome;
+import org.gavel.protocol.auction.state.AuctionSnapshot;
+import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.testing.Attendance;
 

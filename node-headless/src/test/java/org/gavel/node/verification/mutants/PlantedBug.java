@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import org.gavel.node.server.replication.modelcheck.PatchFolder;
+import org.gavel.node.verification.modelcheck.PatchFolder;
 import org.gavel.node.verification.mutation.Patch;
 import org.gavel.node.verification.mutation.compiler.PatchCompiler;
 import org.gavel.node.verification.mutation.compiler.PatchFiles;

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import org.gavel.node.TestProfile;
 import org.gavel.node.verification.mutation.Patch;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Test;
 
 /**

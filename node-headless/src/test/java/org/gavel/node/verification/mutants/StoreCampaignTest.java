@@ -2,7 +2,7 @@ package org.gavel.node.verification.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.gavel.node.TestProfile;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Test;
 
 class StoreCampaignTest {

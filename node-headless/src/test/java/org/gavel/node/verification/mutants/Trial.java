@@ -1,11 +1,11 @@
 package org.gavel.node.verification.mutants;
 
-import org.gavel.node.server.replication.GroupStorm;
 import org.gavel.node.verification.simulation.campaign.Mode;
 import org.gavel.node.verification.simulation.campaign.Run;
 import org.gavel.node.verification.simulation.campaign.RunResult;
 import org.gavel.node.verification.simulation.campaign.RunSpec;
 import org.gavel.node.verification.simulation.events.RecoveryCampaign;
+import org.gavel.protocol.replication.GroupStorm;
 
 /**
  * One seed of one profile, within the classes that {@link org.gavel.node.verification.mutation.PatchedClasses} defines; called by reflection, so all that crosses is text.

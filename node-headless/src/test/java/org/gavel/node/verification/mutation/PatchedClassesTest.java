@@ -45,13 +45,11 @@ class PatchedClassesTest {
 
     @Test
     void shouldLeaveTheRunningProgramAsItIs() throws ClassNotFoundException {
-        Class<?> broken = patched.loadClass("org.gavel.node.server.replication.Acceptance");
-        assertThat(Class.forName("org.gavel.node.server.replication.Acceptance"))
+        Class<?> broken = patched.loadClass("org.gavel.protocol.replication.Acceptance");
+        assertThat(Class.forName("org.gavel.protocol.replication.Acceptance")).isNotSameAs(broken);
+        assertThat(new PatchedClasses(Map.of()).loadClass("org.gavel.protocol.replication.Acceptance"))
                 .isNotSameAs(broken);
-        assertThat(new PatchedClasses(Map.of()).loadClass("org.gavel.node.server.replication.Acceptance"))
-                .isNotSameAs(broken);
-        assertThat(ClassLoader.getSystemResource(
-                        BrokenRule.FOLDER + "org/gavel/node/server/replication/Acceptance.class"))
+        assertThat(ClassLoader.getSystemResource(BrokenRule.FOLDER + "org/gavel/protocol/replication/Acceptance.class"))
                 .isNull();
     }
 }

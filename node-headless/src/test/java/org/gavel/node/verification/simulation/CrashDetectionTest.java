@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -11,8 +11,8 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
 import org.gavel.protocol.monitor.NodeStatus;
-import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.monitor.WatchListener;
+import org.gavel.protocol.trace.TraceEvent;
 import org.junit.jupiter.api.Test;
 
 /** Tests a monitor that connects long after an event and asks the nodes for their event history. */

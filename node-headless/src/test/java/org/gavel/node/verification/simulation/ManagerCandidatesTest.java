@@ -7,7 +7,7 @@ import java.util.List;
 import org.gavel.protocol.host.simulation.Sent;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.DatagramHeader;
 import org.gavel.protocol.wire.MalformedException;

@@ -7,14 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.verification.simulation.check.Invariants;
 import org.gavel.node.verification.simulation.check.Violation;
 import org.gavel.protocol.auction.HistoryLine;
-import org.gavel.protocol.auction.LateBid;
+import org.gavel.protocol.auction.history.LateBid;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -15,8 +15,8 @@ import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.trace.TraceEvent;
 
 /**
  * A simulated cluster with one auction, in which no node fails but the network is poor and every process stalls. The

@@ -15,7 +15,7 @@ import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.SaleRequest;
-import org.gavel.protocol.text.Categories;
+import org.gavel.protocol.notation.Categories;
 import org.gavel.protocol.text.Names;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @Tag("ci")
 class NamesInBrowserTest {
     private static final Path EXAMPLES =
-            Path.of("../shared-protocol/src/test/resources/org/gavel/protocol/text/names.json");
+            Path.of("../shared-protocol/auction/src/test/resources/org/gavel/protocol/notation/names.json");
 
     private static SaleLot lot(String number, String title, String seller, String category) {
         SaleLot lot = new SaleLot(number, title, "", 10_00, 1_00, 0, seller, "");

@@ -7,7 +7,7 @@ import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.text.AmountFormat;
+import org.gavel.protocol.money.AmountFormat;
 import org.openqa.selenium.Keys;
 
 /** Leads a guest through the states that concern money, by the catalogue's words and Java's amounts. */

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.gavel.desktop.model.SampleItems;
+import org.gavel.desktop.model.items.SampleItems;
 import org.gavel.node.verification.simulation.OperationObserver;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.EventKind;

@@ -10,13 +10,13 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.gavel.desktop.model.SampleItems;
+import org.gavel.desktop.model.items.SampleItems;
 import org.gavel.node.text.Spelling;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedHost;
-import org.gavel.protocol.text.Money;
+import org.gavel.protocol.money.Money;
 import org.gavel.protocol.text.Plurals;
 
 /** Parses the text after 'Do:' in a lesson file, and implements each action. */

@@ -25,7 +25,7 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.host.simulation.RunPosition;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /**
  * Plays one lesson on a simulated cluster. Simulated time is paused while the student reads or thinks, so the seed

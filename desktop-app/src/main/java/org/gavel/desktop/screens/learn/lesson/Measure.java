@@ -10,8 +10,8 @@ import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.text.Plurals;
+import org.gavel.protocol.trace.TraceKind;
 
 /**
  * A quantity that a question can ask about. A lesson file never contains the answer, which is measured in the nodes

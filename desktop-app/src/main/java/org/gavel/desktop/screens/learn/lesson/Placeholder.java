@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.gavel.desktop.model.SampleItems;
+import org.gavel.desktop.model.items.SampleItems;
 
 /** Fills in the placeholders in braces from the running lesson. */
 final class Placeholder {

@@ -10,9 +10,9 @@ import org.gavel.desktop.screens.learn.lesson.Diagram.Row;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Table;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Tone;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
 import org.gavel.protocol.text.Plurals;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /** Counts the hops of each token, and draws the elections of a lesson side by side. */
 final class TokenCounts {

@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.gavel.node.server.replication.GroupStatus;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.Operation;
 import org.gavel.node.verification.simulation.OperationObserver;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -14,7 +12,9 @@ import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.replication.GroupStatus;
+import org.gavel.protocol.replication.ReplicatedGroup;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** Observes a lesson's cluster directly, without using the lesson's own measurements. */
 final class GroundTruth implements OperationObserver {

@@ -3,11 +3,11 @@ package org.gavel.node.server.state.directory;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.node.server.state.items.ItemStock;
-import org.gavel.protocol.auction.BidHistory;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Outcome;
-import org.gavel.protocol.auction.SaleRecord;
+import org.gavel.protocol.auction.history.BidHistory;
+import org.gavel.protocol.auction.sale.SaleRecord;
 import org.gavel.protocol.client.requests.UnknownId;
 import org.gavel.protocol.wire.MalformedException;
 

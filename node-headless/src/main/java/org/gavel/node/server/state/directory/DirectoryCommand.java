@@ -7,7 +7,7 @@ import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.auction.LateBid;
+import org.gavel.protocol.auction.history.LateBid;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ring.NodeJson;

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.gavel.node.server.state.command.RingCommand;
-import org.gavel.protocol.auction.Amendments;
+import org.gavel.protocol.auction.sale.Amendments;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;

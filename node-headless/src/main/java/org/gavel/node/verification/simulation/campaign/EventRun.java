@@ -3,12 +3,12 @@ package org.gavel.node.verification.simulation.campaign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import org.gavel.node.server.replication.InvariantViolation;
 import org.gavel.node.verification.simulation.SimulatedSecurity;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Violation;
 import org.gavel.node.verification.simulation.events.EventScenario;
+import org.gavel.protocol.replication.InvariantViolation;
 
 /** Plays one {@link RunSpec} of {@link Mode#EVENTS}. The steps of the event take the place of the faults. */
 final class EventRun {

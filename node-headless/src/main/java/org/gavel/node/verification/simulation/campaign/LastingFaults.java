@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import org.gavel.node.server.NodeInspection;
-import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.verification.simulation.MachineFault;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.election.Quorum;
+import org.gavel.protocol.replication.Configuration;
 import org.gavel.protocol.wire.InjectedFault;
 
 /**

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.gavel.protocol.host.simulation.NetworkCounters;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceEvent;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** Counts which recovery paths nodes and clients really took, as their traces tell, and what the network did. */
 final class Paths {

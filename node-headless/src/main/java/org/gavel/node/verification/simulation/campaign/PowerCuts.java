@@ -8,8 +8,8 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.campaign.Restarts.Comeback;
 import org.gavel.node.verification.simulation.check.ResumeCheck;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /**
  * Cuts the power of all machines at once, of some, of one after another, or in the middle of a decision.

@@ -6,7 +6,6 @@ import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.gavel.node.server.replication.InvariantViolation;
 import org.gavel.node.verification.simulation.SimulatedDatabase;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.SimulatedSecurity;
@@ -24,6 +23,7 @@ import org.gavel.node.verification.simulation.check.Violation;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.replication.InvariantViolation;
 
 /** Plays one {@link RunSpec} from the founding to the quiet end. */
 public final class Run {

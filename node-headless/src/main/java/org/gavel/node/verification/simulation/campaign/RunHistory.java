@@ -31,9 +31,9 @@ import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.client.AuctionEvent;
-import org.gavel.protocol.client.RelayAnswer;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.client.relay.RelayAnswer;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.WebGuest;
 

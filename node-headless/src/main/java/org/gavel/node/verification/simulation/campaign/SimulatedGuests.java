@@ -13,7 +13,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.client.RelayAnswer;
+import org.gavel.protocol.client.relay.RelayAnswer;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.Tokens;
 import org.gavel.protocol.web.WebGuest;

@@ -7,11 +7,11 @@ import java.util.concurrent.CompletableFuture;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.AuctionRelay;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.NoAnswerException;
-import org.gavel.protocol.client.RelayAnswer;
-import org.gavel.protocol.client.RelayListener;
+import org.gavel.protocol.client.relay.AuctionRelay;
+import org.gavel.protocol.client.relay.RelayAnswer;
+import org.gavel.protocol.client.relay.RelayListener;
 
 /** Stands for a web node without its HTTP server: one client that follows every auction through a relay. */
 final class SimulatedWebNode {

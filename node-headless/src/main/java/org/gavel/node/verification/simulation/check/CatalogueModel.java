@@ -4,14 +4,14 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
-import org.gavel.node.server.membership.ViewPayload;
-import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.server.state.RingCommands;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.membership.ViewPayload;
+import org.gavel.protocol.replication.Configuration;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.gavel.node.server.replication.ReplicatedGroup;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.LogEntry;
 
 /**

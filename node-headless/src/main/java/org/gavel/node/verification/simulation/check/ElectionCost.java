@@ -3,8 +3,8 @@ package org.gavel.node.verification.simulation.check;
 import java.util.HashMap;
 import java.util.Map;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceEvent;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /**
  * Messages of the elections of auctions' first actives while nothing disturbs the network: at most n(n+1)/2 tokens (invariant 10). An election that a fault

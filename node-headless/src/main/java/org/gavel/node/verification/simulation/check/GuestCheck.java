@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
-import org.gavel.protocol.client.RelayAnswer;
+import org.gavel.protocol.client.relay.RelayAnswer;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.WebGuest;
 

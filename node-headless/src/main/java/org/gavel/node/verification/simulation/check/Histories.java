@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.gavel.node.server.replication.SnapshotImage;
 import org.gavel.node.verification.simulation.StoredLogs;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.replication.SnapshotImage;
 import org.gavel.protocol.wire.LogEntry;
 
 /**

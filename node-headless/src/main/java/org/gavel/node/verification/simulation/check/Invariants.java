@@ -16,10 +16,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.gavel.node.server.NodeInspection;
 import org.gavel.node.server.auction.AuctionGroup;
-import org.gavel.node.server.context.PersistentState;
-import org.gavel.node.server.context.StoredAuctions;
-import org.gavel.node.server.replication.ReplicatedGroup;
-import org.gavel.node.server.replication.SnapshotImage;
 import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
@@ -27,10 +23,14 @@ import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.StoredLogs;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.context.PersistentState;
+import org.gavel.protocol.context.StoredAuctions;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.replication.ReplicatedGroup;
+import org.gavel.protocol.replication.SnapshotImage;
+import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.LogEntry;
 
 /**

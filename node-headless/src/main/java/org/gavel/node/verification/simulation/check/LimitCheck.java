@@ -1,12 +1,12 @@
 package org.gavel.node.verification.simulation.check;
 
 import java.util.Set;
-import org.gavel.node.server.replication.GroupSettings;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.monitor.EventHistory;
+import org.gavel.protocol.replication.GroupSettings;
+import org.gavel.protocol.replication.ReplicatedGroup;
 
 /**
  * Every queue, window, log and table stays within its limit (invariant 9), looked at now and then: what has a limit of its own by that, and every other collection inside

@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.gavel.node.server.membership.VerdictWatcher;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.membership.VerdictWatcher;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Message;
 

@@ -3,9 +3,9 @@ package org.gavel.node.verification.simulation.check;
 import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.stream.LongStream;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.replication.ReplicatedGroup;
 
 /**
  * Checks that the log of a leader without a quorum stops growing (invariant 9). Clients' commands do not count, because

@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.gavel.node.verification.prices.Lead;
 import org.gavel.node.verification.prices.Move;
-import org.gavel.protocol.auction.BidHistory;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.HistoryLine.Kind;
@@ -22,6 +21,7 @@ import org.gavel.protocol.auction.HistoryLine.Source;
 import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
+import org.gavel.protocol.auction.history.BidHistory;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
 

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.gavel.node.server.auction.AuctionGroup;
-import org.gavel.node.server.replication.Configuration;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.auction.AuctionPhase;
+import org.gavel.protocol.replication.Configuration;
 import org.gavel.protocol.wire.Acceptor;
 
 /**

@@ -11,8 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.server.NodeInspection;
 import org.gavel.node.server.auction.AuctionGroup;
-import org.gavel.node.server.replication.ReplicatedGroup;
-import org.gavel.node.server.replication.SnapshotImage;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -20,6 +18,8 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.replication.ReplicatedGroup;
+import org.gavel.protocol.replication.SnapshotImage;
 import org.gavel.protocol.wire.MalformedException;
 
 /**

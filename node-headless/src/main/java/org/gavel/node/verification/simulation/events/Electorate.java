@@ -12,11 +12,11 @@ import java.util.Set;
 import java.util.function.Function;
 import org.gavel.node.server.NodeInspection;
 import org.gavel.node.server.auction.AuctionGroup;
-import org.gavel.node.server.replication.Configuration;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.identity.EpochGeneration;
+import org.gavel.protocol.replication.Configuration;
+import org.gavel.protocol.replication.ReplicatedGroup;
 
 /**
  * Knows which computers vote, from what people have done. A join or removal takes effect in one group after another, so

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.node.server.recovery.Difference;
-import org.gavel.node.server.replication.SnapshotImage;
 import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.StoredLogs;
@@ -23,6 +22,7 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.replication.SnapshotImage;
 import org.gavel.protocol.wire.MalformedException;
 
 /**

@@ -3,7 +3,7 @@ package org.gavel.node.verification.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.gavel.node.TestProfile;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

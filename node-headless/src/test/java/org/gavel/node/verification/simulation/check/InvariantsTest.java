@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.junit.jupiter.api.Test;
 
 /** The checks look at a node after a whole step: it may have left a ring or an auction in the one in which it did what counts. */

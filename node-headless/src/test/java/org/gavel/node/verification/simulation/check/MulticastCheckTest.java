@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.gavel.node.server.membership.VerdictWatcher;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.membership.VerdictWatcher;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.BeforeAll;

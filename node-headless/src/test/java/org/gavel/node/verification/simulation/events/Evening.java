@@ -10,11 +10,11 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.server.NodeInspection;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.check.InvariantNames;
 import org.gavel.node.verification.simulation.check.Invariants;
 import org.gavel.protocol.client.ClientSettings;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.web.Computer;
 
 /** An event with one sale, for constructed scenarios. The protocol's invariants are checked at every step. */

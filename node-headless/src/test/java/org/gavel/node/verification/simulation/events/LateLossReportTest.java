@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.Predicate;
 import org.gavel.node.server.auction.AuctionGroup;
-import org.gavel.node.server.replication.ReplicatedGroup;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.gavel.node.client.event.Protection;
-import org.gavel.node.server.replication.InvariantViolation;
 import org.gavel.node.verification.simulation.check.Violation;
 import org.gavel.protocol.host.simulation.SimulatedHost;
+import org.gavel.protocol.replication.InvariantViolation;
 
 /**
  * Leads an event of three computers straight into a situation that random faults rarely produce. The organiser then

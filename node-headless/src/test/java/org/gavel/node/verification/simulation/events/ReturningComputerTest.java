@@ -16,7 +16,7 @@ import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.monitor.TraceKind;
+import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.WebDirectory;
 import org.junit.jupiter.api.Tag;

@@ -1,0 +1,37 @@
+package org.gavel.desktop.model.election;
+
+import java.util.Map;
+import java.util.Set;
+import org.gavel.protocol.identity.Uid;
+
+/**
+ * What the ring says about the election step that is on show.
+ *
+ * @param headline a few words for the middle of the ring, such as "Electing a manager"; empty if no step is on show
+ * @param auctionId the auction whose auctioneer is elected; empty for a manager's election
+ * @param notes a few words to put after a node's role, such as "not in this auction" or "nominated"
+ * @param suspect the previous leader in the step in which it is suspected; otherwise NOBODY
+ * @param past whether the picture is held at an earlier instant
+ * @param way the links along which the election's tokens travel; empty before the first token
+ */
+public record ElectionScene(
+        String headline, String auctionId, Map<Uid, String> notes, Uid suspect, boolean past, Set<Leg> way) {
+    /** The link from a node to its successor in the electing group. */
+    public record Leg(Uid from, Uid to) {}
+
+    public static final ElectionScene NONE = new ElectionScene("", "", Map.of());
+
+    /** Creates a scene in which nobody is suspected. */
+    public ElectionScene(String headline, String auctionId, Map<Uid, String> notes) {
+        this(headline, auctionId, notes, Uid.NOBODY, false, Set.of());
+    }
+
+    public boolean isShown() {
+        return !headline.isEmpty();
+    }
+
+    /** Returns the note about this node, or an empty string. */
+    public String note(Uid node) {
+        return notes.getOrDefault(node, "");
+    }
+}

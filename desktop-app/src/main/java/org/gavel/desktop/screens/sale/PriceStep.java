@@ -1,4 +1,0 @@
-package org.gavel.desktop.screens.sale;
-
-/** From this time of day on, this price. */
-public record PriceStep(long timeMs, long priceCents) { }

@@ -1,0 +1,35 @@
+package org.gavel.desktop.screens.sale.page;
+
+import org.gavel.desktop.screens.sale.SaleModel;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.protocol.client.requests.RoomPaddles;
+
+/** Keeps a sale supplied, for the staff, with the paddles, names and corrections that other desks may enter. */
+final class GuestNames {
+    private static final long PERIOD_MS = 15_000;
+
+    private final Desk desk;
+    private SaleModel asked;
+    private long askedMs;
+
+    GuestNames(Desk desk) {
+        this.desk = desk;
+    }
+
+    /** Fetches the ledger if it is time. If that fails, the sale keeps the names that it has until the next attempt. */
+    void update(SaleModel sale) {
+        long nowMs = desk.view().get().nowMs();
+        if ((sale.isClerk() || desk.event().isPresent()) && (sale != asked || nowMs - askedMs >= PERIOD_MS)) {
+            asked = sale;
+            askedMs = nowMs;
+            desk.house()
+                    .ledger()
+                    .thenAcceptAsync(
+                            ledger -> {
+                                sale.guests(RoomPaddles.names(ledger));
+                                sale.corrections(ledger.unmerged());
+                            },
+                            desk.ui());
+        }
+    }
+}

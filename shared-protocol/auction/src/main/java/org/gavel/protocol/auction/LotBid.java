@@ -1,0 +1,33 @@
+package org.gavel.protocol.auction;
+
+import java.util.Optional;
+
+/**
+ * A bid, maximum or buy-now on an open lot. A sale and its replay both decide it here, so that they cannot differ.
+ *
+ * @param partnerInLead the high bidder's paddle if that is another paddle of this bidder's bill, and otherwise 0
+ */
+public record LotBid(
+        LotState lot, PriceRules prices, Participant bidder, BidKind kind, long amountCents, int partnerInLead) {
+    /** Returns the reason for rejecting the amount, or an empty result. */
+    public Optional<Reason> check() {
+        Optional<Reason> fault = prices.check(kind, lot.standing(), bidder.uid(), amountCents);
+        // All participants see a rejected plain bid, so its fate must not depend on the secret maximum.
+        boolean isNeedless = kind == BidKind.BID || kind == BidKind.MAXIMUM && amountCents <= lot.maximumCents();
+        return fault.isEmpty() && partnerInLead != 0 && isNeedless
+                ? Optional.of(ReasonCode.SAME_BILL_WINNING.with(partnerInLead))
+                : fault;
+    }
+
+    /** Returns true for a maximum that takes the lead from the bidder's own bill, without a contest. */
+    public boolean takesOver() {
+        return kind == BidKind.MAXIMUM && partnerInLead != 0;
+    }
+
+    /** Returns the effect of a command that {@link #check} allows. */
+    public BidEffect effect() {
+        return takesOver()
+                ? prices.takeOver(lot.standing(), bidder, amountCents)
+                : prices.place(kind, lot.standing(), lot.maximumCents(), bidder, amountCents);
+    }
+}

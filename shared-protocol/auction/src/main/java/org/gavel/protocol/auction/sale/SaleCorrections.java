@@ -1,0 +1,225 @@
+package org.gavel.protocol.auction.sale;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.gavel.protocol.auction.Bidders;
+import org.gavel.protocol.auction.CommandResult;
+import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.LotState;
+import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.Purchases;
+import org.gavel.protocol.auction.Reason;
+import org.gavel.protocol.auction.ReasonCode;
+import org.gavel.protocol.auction.Recomputed;
+import org.gavel.protocol.auction.RemovalPreview;
+import org.gavel.protocol.auction.RuleSet;
+import org.gavel.protocol.auction.SaleContext;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.Undone;
+import org.gavel.protocol.auction.correction.BidCorrections;
+import org.gavel.protocol.auction.history.LineRecorder;
+import org.gavel.protocol.auction.history.Strikes;
+
+/**
+ * Decides which bids, purchases and hammers of a sale may be taken back, and takes them back. {@link BidCorrections}
+ * works out the prices that remain.
+ */
+final class SaleCorrections {
+    private final SaleList lots;
+    private final SaleClock clock;
+    private final SaleRostrum rostrum;
+    private final SalePaddles paddles;
+    private final SaleTotals totals;
+    private final LineRecorder recorder;
+    private final BidCorrections prices;
+
+    SaleCorrections(
+            SaleList lots,
+            SaleClock clock,
+            SaleRostrum rostrum,
+            SalePaddles paddles,
+            SaleTotals totals,
+            LineRecorder recorder,
+            BidCorrections prices) {
+        this.lots = lots;
+        this.clock = clock;
+        this.rostrum = rostrum;
+        this.paddles = paddles;
+        this.totals = totals;
+        this.recorder = recorder;
+        this.prices = prices;
+    }
+
+    // ---------------------------------------------------------------- Undoing one step
+
+    /** Takes back the last step on a lot, or the last one of a paddle unless that is 0. */
+    CommandResult undo(String number, int paddle, Reason remark, SaleContext sale) {
+        RuleSet rules = sale.rules();
+        LotState lot = rostrum.lotOrCurrent(number);
+        if (lot == null) {
+            return number.isEmpty()
+                    ? CommandResult.rejected(ReasonCode.NOTHING_TO_UNDO)
+                    : LotRejections.unknown(number);
+        }
+        boolean isOpen = lot.phase() == LotPhase.OPEN;
+        if (lot.lot().hasFixedPrice() && (paddle != 0 || isOpen)) {
+            return undoPurchase(lot, paddle, remark, sale);
+        }
+        if (clock.isClosing(lot)) {
+            return CommandResult.rejected(ReasonCode.LOT_TIME_OVER, lot.lot().number());
+        }
+        boolean isForGuest = paddle != 0 && rules.includes(RuleSet.FORMAT_19);
+        if (isForGuest && lot.phase() != LotPhase.SOLD) {
+            return undoCommand(lot, paddle, remark, sale);
+        }
+        if (isOpen && !lot.earlier().isEmpty() && !rules.includes(RuleSet.FORMAT_19)) {
+            return undone(lot.lastEntered(sale.bidders()), totals.countBids(lot, lot.withoutLastBid()), remark, rules);
+        }
+        if (isOpen && lot.standing().bids() > 0 && rules.includes(RuleSet.FORMAT_18)) {
+            return undoCommand(lot, 0, remark, sale);
+        }
+        if (sale.terms().way() == SaleWay.LIVE
+                && lot.lot().isKey(rostrum.front())
+                && (!isForGuest || paddle == paddles.ofLeader(lot))
+                && (lot.phase() == LotPhase.SOLD || lot.phase() == LotPhase.PASSED)) {
+            return undoHammer(lot, remark, sale);
+        }
+        return CommandResult.rejected(
+                isOpen
+                        ? ReasonCode.NO_BID_TO_UNDO.with(lot.lot().number())
+                        : ReasonCode.TOO_LATE_TO_UNDO.with(
+                                lot.lot().number(), lot.phase().word()));
+    }
+
+    private CommandResult undoHammer(LotState lot, Reason remark, SaleContext sale) {
+        totals.subtractHammerPrice(lot);
+        Undone hammer = lot.phase() == LotPhase.SOLD
+                ? Undone.of(Undone.Kind.SOLD, sale.bidders().of(lot.standing().leader()), lot.hammerCents())
+                : Undone.of(Undone.Kind.PASSED, null, 0);
+        // The start price may have changed while the lot was passed.
+        LotState reopened = lot.standing().bids() == 0 && sale.rules().includes(RuleSet.FORMAT_19)
+                ? lot.opened(clock.liveEndMs())
+                : lot.withPhase(LotPhase.OPEN).withEnd(clock.liveEndMs());
+        return undone(hammer, reopened, remark, sale.rules());
+    }
+
+    /** Takes back the last unit that a paddle holds, or that anybody holds if the paddle is 0. */
+    private CommandResult undoPurchase(LotState lot, int paddle, Reason remark, SaleContext sale) {
+        Bidders bidders = sale.bidders();
+        Purchases before = lot.purchases();
+        Purchases.Order unit = before.lastUnit(paddle, bidders::of).orElse(null);
+        if (unit == null) {
+            ReasonCode code = paddle == 0 ? ReasonCode.NO_BID_TO_UNDO : ReasonCode.NO_PURCHASE_TO_UNDO;
+            return CommandResult.rejected(code, lot.lot().number(), paddle);
+        }
+        Purchases.Order taken = sale.rules().includes(RuleSet.FORMAT_11) ? unit : before.orderOf(unit);
+        LotState now = lot.withPurchases(before.without(taken));
+        totals.countPurchases(now.purchases().orders().size() - before.orders().size(), -taken.totalCents());
+        boolean unsold = now.phase() == LotPhase.SOLD && !now.canBeSold();
+        return undone(
+                Undone.of(
+                        Undone.Kind.PURCHASE, before.holderOf(unit, bidders::of).orElseThrow(), taken.totalCents()),
+                unsold ? now.withPhase(LotPhase.PASSED) : now,
+                remark,
+                sale.rules());
+    }
+
+    /** Takes back the last command of a paddle, or the lot's last step if the paddle is 0. */
+    private CommandResult undoCommand(LotState lot, int paddle, Reason remark, SaleContext sale) {
+        if (paddle != 0 && sale.bidders().isShared(paddle)) {
+            return CommandResult.rejected(ReasonCode.PADDLE_SHARED, paddle);
+        }
+        Recomputed undo = prices.undo(lot, paddle, sale);
+        String number = lot.lot().number();
+        if (store(undo) && undo.undone() != null) {
+            return announce(undo.undone(), lots.lot(number), remark, sale.rules());
+        }
+        return paddle == 0
+                ? CommandResult.rejected(ReasonCode.UNDO_BEYOND_HISTORY, number)
+                : CommandResult.rejected(ReasonCode.NO_COMMAND_TO_UNDO, number, paddle);
+    }
+
+    /** Stores a lot as it is after an undo, and strikes the step from its history. */
+    private CommandResult undone(Undone what, LotState lot, Reason remark, RuleSet rules) {
+        lots.put(lot);
+        recorder.rewrite(lot, lines -> Strikes.ofUndo(lines, what.kind(), lot));
+        return announce(what, lot, remark, rules);
+    }
+
+    private CommandResult announce(Undone what, LotState lot, Reason remark, RuleSet rules) {
+        recorder.onUndone(lot, what, remark);
+        CommandResult result = CommandResult.done(lot).withRemark(remark);
+        return rules.includes(RuleSet.FORMAT_8) ? result.withUndone(what) : result;
+    }
+
+    RemovalPreview previewUndo(String number, int paddle, SaleContext sale) {
+        return prices.previewUndo(
+                Stream.ofNullable(lots.lot(number))
+                        .filter(lot -> canLoseBids(lot) && !clock.isClosing(lot))
+                        .toList(),
+                paddle,
+                sale);
+    }
+
+    // ---------------------------------------------------------------- Removing all bids of a guest
+
+    CommandResult removeBids(int paddle, Reason remark, long timeMs, SaleContext sale) {
+        if (!sale.rules().includes(RuleSet.FORMAT_18)) {
+            return CommandResult.rejected(ReasonCode.UNKNOWN_SALE_COMMAND);
+        }
+        if (sale.bidders().isShared(paddle)) {
+            return CommandResult.rejected(ReasonCode.PADDLE_SHARED, paddle);
+        }
+        Participant guest = sale.bidders().ofPaddle(paddle);
+        return guest != null && store(prices.remove(coveredByRemoval(timeMs, sale.rules()), guest, remark, sale))
+                ? CommandResult.doneFor(guest).withRemark(remark)
+                : CommandResult.rejected(ReasonCode.NO_BIDS_TO_REMOVE, paddle);
+    }
+
+    RemovalPreview previewRemoval(int paddle, long timeMs, SaleContext sale) {
+        return prices.previewRemoval(coveredByRemoval(timeMs, sale.rules()), paddle, sale);
+    }
+
+    private List<LotState> coveredByRemoval(long timeMs, RuleSet rules) {
+        return rules.includes(RuleSet.FORMAT_19)
+                ? lots.all().stream().filter(this::canLoseBids).toList()
+                : clock.running("", timeMs);
+    }
+
+    private boolean canLoseBids(LotState lot) {
+        return !rostrum.isSoldOrAboutToBe(lot) && !lot.lot().hasFixedPrice();
+    }
+
+    /** Stores the new prices, and returns false if there are none. */
+    private boolean store(Recomputed recomputed) {
+        for (LotState now : recomputed.lots()) {
+            LotState before = lots.lot(now.lot().number());
+            if (before != null) {
+                lots.put(totals.countBids(before, now.withLot(before.lot())));
+            }
+        }
+        return !recomputed.lots().isEmpty();
+    }
+
+    // ---------------------------------------------------------------- Purchases that the ledger has corrected
+
+    boolean lacks(Amendments amendments) {
+        return lots.all().stream().anyMatch(lot -> amended(lot, amendments) != lot.purchases());
+    }
+
+    void amend(Amendments amendments) {
+        for (LotState lot : lots.all()) {
+            Purchases now = amended(lot, amendments);
+            if (now != lot.purchases()) {
+                totals.countPurchases(0, now.totalCents() - lot.purchases().totalCents());
+                lots.put(lot.withPurchases(now));
+            }
+        }
+    }
+
+    private static Purchases amended(LotState lot, Amendments amendments) {
+        return lot.purchases()
+                .correctedBy(amendments.holders().getOrDefault(lot.lot().number(), Map.of()));
+    }
+}

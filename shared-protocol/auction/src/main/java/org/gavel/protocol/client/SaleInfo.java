@@ -1,0 +1,408 @@
+package org.gavel.protocol.client;
+
+import com.google.gson.annotations.JsonAdapter;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.gavel.protocol.auction.LotState;
+import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.RuleSet;
+import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.sale.SaleSnapshot;
+import org.gavel.protocol.auction.state.AuctionSnapshot;
+import org.gavel.protocol.client.view.LotInfoCache;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.notation.LotNumbers;
+import org.gavel.protocol.seal.Operators;
+import org.gavel.protocol.wire.Worded;
+
+/**
+ * A sale of many lots at one moment.
+ *
+ * @param saleId such as {@code evening-1}
+ * @param way live, timed or silent
+ * @param state prepared, running, paused or finished
+ * @param seq the number of the last event that this state includes
+ * @param timeMs the sale's own clock, which stops while nobody can bid
+ * @param front the number of the lot that was opened last, or null
+ * @param premiumPermille the buyer's premium, in thousandths of the price
+ * @param currency the currency symbol to show, or empty
+ * @param clerks the IDs of the clerks, starting with the organiser
+ * @param you the ID of the client that asked (16 hex digits)
+ * @param lots the lots in list order
+ * @param bidders the bidders in the order in which they joined; for a finished sale, only those who have bid or were
+ *     handed a paddle
+ * @param deskClosed true if nobody can become a clerk without being admitted
+ * @param acceptPrices for a clerk, the price by lot number where {@code accept} would sell above the highest bid. It
+ *     gives away a maximum, so show it only to a clerk who is about to accept that lot.
+ * @param terms the terms with which the sale was created, or null if this record does not come from a cluster
+ * @param plannedCloseMs the closing time of a sale that has not begun, in ms since 1970; or null. See {@link #closing}.
+ * @param closingTerms for the staff, the terms that a paper bid meets, by lot number; otherwise empty
+ * @param listed for a clerk, the lots as they were entered, with their reserves and increments; otherwise empty
+ * @param rules the version of the rules under which the sale runs or has ended
+ */
+public record SaleInfo(
+        String saleId,
+        String title,
+        String way,
+        String state,
+        long seq,
+        long timeMs,
+        String front,
+        int premiumPermille,
+        String currency,
+        List<String> clerks,
+        String you,
+        List<LotInfo> lots,
+        List<BidderInfo> bidders,
+        boolean deskClosed,
+        @JsonAdapter(NotInJson.class) Map<String, Long> acceptPrices,
+        @JsonAdapter(NotInJson.class) SaleTerms terms,
+        Long plannedCloseMs,
+        @JsonAdapter(NotInJson.class) Map<String, ClosingTerms> closingTerms,
+        @JsonAdapter(NotInJson.class) List<SaleLot> listed,
+        @JsonAdapter(NotInJson.class) RuleSet rules) {
+    public SaleInfo {
+        acceptPrices = acceptPrices == null ? Map.of() : acceptPrices;
+        closingTerms = closingTerms == null ? Map.of() : closingTerms;
+        rules = rules == null ? RuleSet.CURRENT : rules;
+        listed = listed == null ? List.of() : listed;
+    }
+
+    /** Creates a sale that shows no secret terms. */
+    public SaleInfo(
+            String saleId,
+            String title,
+            String way,
+            String state,
+            long seq,
+            long timeMs,
+            String front,
+            int premiumPermille,
+            String currency,
+            List<String> clerks,
+            String you,
+            List<LotInfo> lots,
+            List<BidderInfo> bidders,
+            boolean deskClosed,
+            Map<String, Long> acceptPrices,
+            SaleTerms terms,
+            Long plannedCloseMs) {
+        this(
+                saleId,
+                title,
+                way,
+                state,
+                seq,
+                timeMs,
+                front,
+                premiumPermille,
+                currency,
+                clerks,
+                you,
+                lots,
+                bidders,
+                deskClosed,
+                acceptPrices,
+                terms,
+                plannedCloseMs,
+                Map.of(),
+                List.of(),
+                RuleSet.CURRENT);
+    }
+
+    /** Creates a sale without a planned closing time. */
+    public SaleInfo(
+            String saleId,
+            String title,
+            String way,
+            String state,
+            long seq,
+            long timeMs,
+            String front,
+            int premiumPermille,
+            String currency,
+            List<String> clerks,
+            String you,
+            List<LotInfo> lots,
+            List<BidderInfo> bidders,
+            boolean deskClosed,
+            Map<String, Long> acceptPrices,
+            SaleTerms terms) {
+        this(
+                saleId,
+                title,
+                way,
+                state,
+                seq,
+                timeMs,
+                front,
+                premiumPermille,
+                currency,
+                clerks,
+                you,
+                lots,
+                bidders,
+                deskClosed,
+                acceptPrices,
+                terms,
+                null);
+    }
+
+    /** Creates a sale in which every lot would be accepted at its highest bid. */
+    public SaleInfo(
+            String saleId,
+            String title,
+            String way,
+            String state,
+            long seq,
+            long timeMs,
+            String front,
+            int premiumPermille,
+            String currency,
+            List<String> clerks,
+            String you,
+            List<LotInfo> lots,
+            List<BidderInfo> bidders,
+            boolean deskClosed) {
+        this(
+                saleId,
+                title,
+                way,
+                state,
+                seq,
+                timeMs,
+                front,
+                premiumPermille,
+                currency,
+                clerks,
+                you,
+                lots,
+                bidders,
+                deskClosed,
+                Map.of(),
+                null);
+    }
+
+    /** Creates a sale whose desk is open. */
+    public SaleInfo(
+            String saleId,
+            String title,
+            String way,
+            String state,
+            long seq,
+            long timeMs,
+            String front,
+            int premiumPermille,
+            String currency,
+            List<String> clerks,
+            String you,
+            List<LotInfo> lots,
+            List<BidderInfo> bidders) {
+        this(
+                saleId,
+                title,
+                way,
+                state,
+                seq,
+                timeMs,
+                front,
+                premiumPermille,
+                currency,
+                clerks,
+                you,
+                lots,
+                bidders,
+                false);
+    }
+
+    public static SaleInfo of(
+            AuctionSnapshot auction, long seq, long timeMs, Uid you, Operators operators, LotInfoCache known) {
+        SaleSnapshot sale = auction.sale();
+        SaleTerms terms = auction.terms().item().sale();
+        Map<Uid, Participant> bidders = new HashMap<>();
+        auction.participants().forEach(one -> bidders.put(one.uid(), one));
+        List<LotInfo> lots = known.of(sale.lots(), bidders, terms, you);
+        String front = sale.lots().stream()
+                .filter(lot -> lot.lot().isKey(sale.front()))
+                .map(lot -> lot.lot().number())
+                .findFirst()
+                .orElse(null);
+        SalePhase phase = SalePhase.of(auction.phase().isOver(), sale.begun(), sale.pausedAtMs() >= 0);
+        List<String> clerks = Stream.concat(Stream.of(auction.terms().seller()), sale.clerks().stream())
+                .map(Uid::toString)
+                .distinct()
+                .toList();
+        boolean isClerk = clerks.contains(you.toString());
+        boolean isFinished = phase == SalePhase.FINISHED;
+        // Nobody can become a clerk of a finished sale, so a desk that was left open then counts for everybody.
+        boolean isStaff = isClerk || (operators.exist() ? operators.mayOperate() : isFinished && !sale.deskClosed());
+        return new SaleInfo(
+                auction.terms().auctionId(),
+                auction.terms().item().title(),
+                terms.way().word(),
+                phase.word(),
+                seq,
+                sale.pausedAtMs() >= 0 ? sale.pausedAtMs() : timeMs,
+                front,
+                terms.premiumPermille(),
+                terms.currency(),
+                clerks,
+                you.toString(),
+                lots,
+                auction.participants().stream()
+                        .map(one -> new BidderInfo(
+                                one.paddle(),
+                                one.uid().toString(),
+                                one.name(),
+                                one.bids(),
+                                sale.bills().get(one.paddle())))
+                        .toList(),
+                sale.deskClosed(),
+                isClerk ? acceptPrices(sale) : Map.of(),
+                terms,
+                phase == SalePhase.PREPARED && sale.closesAtMs() != 0 ? sale.closesAtMs() : null,
+                isStaff ? ClosingTerms.of(sale, terms, isFinished) : Map.of(),
+                isClerk ? sale.lots().stream().map(LotState::lot).toList() : List.of(),
+                sale.rules());
+    }
+
+    private static Map<String, Long> acceptPrices(SaleSnapshot sale) {
+        return sale.lots().stream()
+                .filter(lot -> lot.acceptCents() > lot.standing().priceCents())
+                .collect(Collectors.toUnmodifiableMap(lot -> lot.lot().number(), LotState::acceptCents));
+    }
+
+    /**
+     * Returns this sale for display, with the event's name for each high bidder and runner-up who has none here.
+     *
+     * @param guests the names of the event's guests by paddle
+     */
+    public SaleInfo withGuestNames(Map<Integer, String> guests) {
+        return with(timeMs, lots.stream().map(lot -> lot.withGuestNames(guests)).toList());
+    }
+
+    /** Returns true if the bidders with these two IDs are partners, whose bills the desk has merged. */
+    public boolean shareABill(String uid, String otherUid) {
+        List<Integer> bills = bidders.stream()
+                .filter(one -> one.bill() != null
+                        && (one.uid().equals(uid) || one.uid().equals(otherUid)))
+                .map(BidderInfo::bill)
+                .toList();
+        return bills.size() == 2 && bills.get(0).equals(bills.get(1));
+    }
+
+    /** Returns the same state at another time on the sale's clock. It shares this one's lists. */
+    public SaleInfo at(long otherTimeMs) {
+        return otherTimeMs == timeMs ? this : with(otherTimeMs, lots);
+    }
+
+    private SaleInfo with(long otherTimeMs, List<LotInfo> otherLots) {
+        return new SaleInfo(
+                saleId,
+                title,
+                way,
+                state,
+                seq,
+                otherTimeMs,
+                front,
+                premiumPermille,
+                currency,
+                clerks,
+                you,
+                otherLots,
+                bidders,
+                deskClosed,
+                acceptPrices,
+                terms,
+                plannedCloseMs,
+                closingTerms,
+                listed,
+                rules);
+    }
+
+    /** Returns the {@link #state} as a constant. */
+    public SalePhase phase() {
+        return Worded.of(SalePhase.class, state);
+    }
+
+    /** Returns the {@link #way} as a constant. */
+    public SaleWay saleWay() {
+        return Worded.of(SaleWay.class, way);
+    }
+
+    /** Returns the lot with this number, ignoring case and surrounding spaces, or null. */
+    public LotInfo lot(String number) {
+        return lots.stream()
+                .filter(one -> one.lot().equalsIgnoreCase(number.strip()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the sale's spelling of a number that a person typed, such as 002 for #2, or else what was typed. */
+    public String lotNumber(String typed) {
+        return LotNumbers.resolve(typed, lots.stream().map(LotInfo::lot));
+    }
+
+    /** Returns the lot that a person means by a {@link #lotNumber number}, or null. */
+    public LotInfo typedLot(String typed) {
+        return lot(lotNumber(typed));
+    }
+
+    /** Returns the lot with this number as it was entered. It is null if there is none, and for anybody but a clerk. */
+    public SaleLot listed(String number) {
+        String key = SaleLot.key(number);
+        return listed.stream().filter(one -> one.isKey(key)).findFirst().orElse(null);
+    }
+
+    /** Returns true if this client is winning the lot or has bought it. */
+    public boolean isYours(LotInfo lot) {
+        return you.equals(lot.leader());
+    }
+
+    /** Returns how the lot stands for this client, or {@link Quote#UNKNOWN} if the lot is null or not open. */
+    public Quote quote(LotInfo lot) {
+        return lot == null || !lot.isOpen()
+                ? Quote.UNKNOWN
+                : new Quote(lot.priceCents(), lot.minimumCents(), isYours(lot), lot.maximumCents(), lot.buyNowCents());
+    }
+
+    /** Returns true unless this is a live sale, which has neither maximum bids nor buy now. */
+    public boolean takesMaximums() {
+        return saleWay() != SaleWay.LIVE;
+    }
+
+    /** Returns the current lot, or null. A silent sale has no current lot. */
+    public LotInfo inFront() {
+        return front == null ? null : lot(front);
+    }
+
+    /** Returns the buyer's premium on this price. */
+    public long premiumCents(long priceCents) {
+        return SaleTerms.premiumCents(priceCents, premiumPermille);
+    }
+
+    /**
+     * Returns when a silent sale closes. It is empty for other sales, for a finished one, and for a prepared one
+     * without a closing time. During a break, it is the time that would hold if the sale resumed now.
+     *
+     * @param wallClockMs the reader's clock at {@link #timeMs}, in ms since 1970
+     */
+    public Optional<ClosingTime> closing(long wallClockMs) {
+        if (plannedCloseMs != null) {
+            return Optional.of(ClosingTime.planned(this));
+        }
+        return saleWay() == SaleWay.SILENT ? ClosingTime.ofOpenLots(this, wallClockMs) : Optional.empty();
+    }
+
+    /** Returns the lot's remaining time, or 0 if no clock ends it. */
+    public long leftMs(LotInfo lot) {
+        return lot.endsAtMs() == 0 ? 0 : Math.max(0, lot.endsAtMs() - timeMs);
+    }
+}
