@@ -116,7 +116,7 @@ public final class FeedBuffer {
     public synchronized void lost(String uid, long incarnation, String why, long nowMs) {
         NodeReport known = nodes.get(uid);
         if (known != null && known.status().incarnation() == incarnation && !known.isLost()) {
-            nodes.put(uid, new NodeReport(known.status(), known.heardMs(), nowMs, why));
+            nodes.put(uid, new NodeReport(known.status(), known.heardMs(), nowMs, why, NodePower.ON));
         }
     }
 

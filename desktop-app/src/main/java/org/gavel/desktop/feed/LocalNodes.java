@@ -113,7 +113,7 @@ public final class LocalNodes implements AutoCloseable {
         if (why.isPresent()) {
             return CompletableFuture.failedFuture(new NodeFailedException(why.get(), null));
         }
-        return start(new NodeLaunch(cluster, port, uid, name, JvmFlags.DEMO_NODE, options(uid)));
+        return start(NodeLaunch.onLoopback(cluster, port, uid, name, JvmFlags.DEMO_NODE, options(uid)));
     }
 
     private List<String> options(Uid uid) {
@@ -175,7 +175,7 @@ public final class LocalNodes implements AutoCloseable {
         }
         synchronized (this) {
             NodeLaunch before = nodes.get(uid).launch();
-            return start(new NodeLaunch(cluster, port, uid, before.name(), before.jvmFlags(), before.options())).thenApply(same -> null);
+            return start(NodeLaunch.onLoopback(cluster, port, uid, before.name(), before.jvmFlags(), before.options())).thenApply(same -> null);
         }
     }
 

@@ -14,11 +14,6 @@ import org.gavel.protocol.wire.InjectedFault;
  * @param power whether the node is switched off or starting
  */
 public record NodeReport(NodeStatus status, long heardMs, long lostMs, String lostWhy, NodePower power) {
-    /** Creates the report of a node that has power. */
-    public NodeReport(NodeStatus status, long heardMs, long lostMs, String lostWhy) {
-        this(status, heardMs, lostMs, lostWhy, NodePower.ON);
-    }
-
     /** Returns the number of the group whose auction a node serves, or 0 if it names none. */
     public static long auctionGroup(NodeStatus status) {
         if (status.auctionId().isEmpty()

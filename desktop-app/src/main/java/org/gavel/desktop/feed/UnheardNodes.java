@@ -12,8 +12,21 @@ import org.gavel.protocol.wire.InjectedFault;
 public final class UnheardNodes {
     private static final String WHY = "it has exited, and is kept down";
     private static final NodeStatus.Details NO_DETAILS = new NodeStatus.Details(
-            true, 0, List.of(), new NodeStatus.LinkReport(0, 0, 0, 0, 0, 0, 0, 0), null, null, -1, List.of());
-    private static final NodeStatus.LogStatus NO_LOG = new NodeStatus.LogStatus("follower", 0, 0, 0, List.of(), "");
+            true,
+            0,
+            List.of(),
+            new NodeStatus.LinkReport(0, 0, 0, 0, 0, 0, 0, 0),
+            null,
+            null,
+            -1,
+            List.of(),
+            null,
+            null,
+            null,
+            null,
+            0);
+    private static final NodeStatus.LogStatus NO_LOG =
+            new NodeStatus.LogStatus("follower", 0, 0, 0, List.of(), "", null, null);
 
     private UnheardNodes() {}
 
@@ -43,7 +56,8 @@ public final class UnheardNodes {
                     && !known.isKeptDown(market.atMs())) {
                 all.put(
                         node.uid(),
-                        new NodeReport(known.status().withFaults(faults), known.heardMs(), known.lostMs(), WHY));
+                        new NodeReport(
+                                known.status().withFaults(faults), known.heardMs(), known.lostMs(), WHY, NodePower.ON));
             }
         }
         return List.copyOf(all.values());

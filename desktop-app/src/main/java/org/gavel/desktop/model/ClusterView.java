@@ -52,7 +52,7 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
     }
 
     public static final ClusterView EMPTY = new ClusterView(0, Connection.SEARCHING, List.of(), List.of(), Beliefs.NONE, "", 0,
-        List.of(), List.of(), List.of(), ElectionsView.NONE, null, "", -1, 0, 0, Market.NONE, PowerView.NONE);
+        List.of(), List.of(), List.of(), ElectionsView.NONE, null, "", -1, 0, 0, Market.NONE, PowerView.NONE, Accounts.of(List.of(), PowerView.NONE, Market.NONE));
 
     public ClusterView {
         nodes = List.copyOf(nodes);
@@ -60,14 +60,6 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
         sides = sides.stream().map(List::copyOf).toList();
         banners = List.copyOf(banners);
         tokens = List.copyOf(tokens);
-    }
-
-    /** Creates a view whose accounts are read from these nodes. */
-    public ClusterView(long nowMs, Connection connection, List<NodeView> nodes, List<GroupView> groups, Beliefs leaders, String viewId, int alive, List<List<Uid>> sides,
-        List<Banner> banners, List<TokenView> tokens, ElectionsView elections, TraceEvent lastEvent, String lastSentence, long feedAgeMs, double eventsPerS, long eventsDropped,
-        Market market, PowerView power) {
-        this(nowMs, connection, nodes, groups, leaders, viewId, alive, sides, banners, tokens, elections, lastEvent, lastSentence, feedAgeMs, eventsPerS, eventsDropped,
-            market, power, Accounts.of(nodes, power, market));
     }
 
     /** Returns this view with other nodes and elections. */

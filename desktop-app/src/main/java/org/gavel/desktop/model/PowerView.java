@@ -15,20 +15,19 @@ import org.gavel.protocol.identity.Uid;
  * @param slow the starting nodes that have taken so long that they may have failed again
  */
 public record PowerView(Map<Uid, NodePower> nodes, Set<Uid> slow) {
-    public static final PowerView NONE = new PowerView(Map.of());
+    public static final PowerView NONE = new PowerView(Map.of(), Set.of());
 
     public PowerView {
         nodes = Map.copyOf(nodes);
     }
 
-    public PowerView(Map<Uid, NodePower> nodes) {
-        this(nodes, Set.of());
-    }
-
     static PowerView from(Collection<NodeReport> reports) {
-        return new PowerView(reports.stream()
-                .filter(report -> report.power() != NodePower.ON)
-                .collect(Collectors.toMap(report -> Uid.parseHex(report.status().uid()), NodeReport::power)));
+        return new PowerView(
+                reports.stream()
+                        .filter(report -> report.power() != NodePower.ON)
+                        .collect(Collectors.toMap(
+                                report -> Uid.parseHex(report.status().uid()), NodeReport::power)),
+                Set.of());
     }
 
     public NodePower of(Uid node) {

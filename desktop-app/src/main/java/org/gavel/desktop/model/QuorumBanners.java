@@ -27,7 +27,7 @@ final class QuorumBanners {
                         banners.add(
                                 account.isOfRing()
                                         ? new Banner(Banner.Kind.NO_QUORUM, sentence, details)
-                                        : new Banner(Banner.Kind.NO_AUCTION_QUORUM, sentence));
+                                        : Banner.of(Banner.Kind.NO_AUCTION_QUORUM, sentence));
                     }
                 });
         return banners;

@@ -36,7 +36,7 @@ final class Sides {
         long now = frame.nowMs();
         List<Banner> banners = new ArrayList<>();
         if (!frame.trouble().isEmpty()) {
-            banners.add(new Banner(Banner.Kind.WARNING, frame.trouble()));
+            banners.add(Banner.of(Banner.Kind.WARNING, frame.trouble()));
         }
         boolean managed = living.stream().anyMatch(node -> node.role() == Role.INM);
         boolean starting = power.isStarting() && power.slow().isEmpty() && !managed;
@@ -45,14 +45,14 @@ final class Sides {
         // The banner of a partial power cut does not explain the other nodes' silence, so the groups must still give their advice.
         boolean noneHeard = !power.isCut() && !all.isEmpty() && all.stream().noneMatch(node -> node.health() == NodeHealth.ALIVE || node.health() == NodeHealth.SUSPECTED);
         if (power.isCut()) {
-            banners.add(new Banner(Banner.Kind.POWER_OFF, powerOff(power, allOff, all.size())));
+            banners.add(Banner.of(Banner.Kind.POWER_OFF, powerOff(power, allOff, all.size())));
         } else if (starting) {
-            banners.add(new Banner(Banner.Kind.NOTICE, "Nodes are starting. Auctions resume when a quorum is back."));
+            banners.add(Banner.of(Banner.Kind.NOTICE, "Nodes are starting. Auctions resume when a quorum is back."));
         } else if (noneHeard) {
-            banners.add(new Banner(Banner.Kind.WARNING, whyNoneResponds(all, accounts.ring(), power)));
+            banners.add(Banner.of(Banner.Kind.WARNING, whyNoneResponds(all, accounts.ring(), power)));
         }
         if (frame.market().list() != null && frame.market().list().warning() != null) {
-            banners.add(new Banner(Banner.Kind.WARNING, frame.market().list().warning()));
+            banners.add(Banner.of(Banner.Kind.WARNING, frame.market().list().warning()));
         }
         if (starting || allOff || noneHeard) {
             // The manager's last answer is outdated, and nodes that are still looking for each other are no partition.
@@ -63,7 +63,7 @@ final class Sides {
             // The votes that the app can count say little then, and the nodes that it misses may be healthy.
             clear();
             boolean injected = all.stream().filter(NodeView::isOutOfReach).allMatch(node -> InjectedFaults.isOnlySilenced(node, power));
-            banners.add(new Banner(Banner.Kind.NO_QUORUM, "This computer hears only " + all.stream().filter(NodeView::isHeard).count() + " of " + all.size()
+            banners.add(Banner.of(Banner.Kind.NO_QUORUM, "This computer hears only " + all.stream().filter(NodeView::isHeard).count() + " of " + all.size()
                 + (injected ? " nodes because of the injected faults." : " nodes. Check its network, and then the other machines.")));
             return banners;
         }
@@ -85,11 +85,11 @@ final class Sides {
         if (leaderless) {
             banners.add(new Banner(Banner.Kind.NO_QUORUM, withoutManager(living.size(), machines, tooFew), details));
         } else if (frame.market().missingFounders(living.size()) > 0) {
-            banners.add(new Banner(Banner.Kind.NO_QUORUM, frame.market().founding(living.size())));
+            banners.add(Banner.of(Banner.Kind.NO_QUORUM, frame.market().founding(living.size())));
         } else if (lasting && !ring.lacksQuorum()) {
             banners.add(new Banner(Banner.Kind.SPLIT, "The network is split. An auction takes bids only on the side that has a majority of its replicas.", details));
         } else if (!told.isEmpty() && !toldOfNoQuorum && !power.isStarting()) {
-            banners.add(new Banner(Banner.Kind.NOTICE, told));
+            banners.add(Banner.of(Banner.Kind.NOTICE, told));
         }
         banners.addAll(CatalogueBanner.of(frame.market()));
         LimitBanner.of(frame.market()).ifPresent(banners::add);

@@ -104,7 +104,7 @@ class ClassroomMeasurement {
             nodes.startNode(new Uid((long) i << 56), "node-" + i).join();
         }
         resize(1);
-        auctionId = house(0).start(new StartRequest("lamp", 3_600_000, null, 100L, null, true))
+        auctionId = house(0).start(new StartRequest("lamp", 3_600_000, null, 100L, null, true, null))
                 .join()
                 .auctionId();
         for (int i = 0; i < 200; i++) {

@@ -69,7 +69,7 @@ class SimulatedFeedTest {
     @Test
     void shouldGoOnWithTheAcceptedBidAfterAPowerCutOfAll() {
         settled();
-        String auctionId = VirtualTime.answer(feed.house().start(new StartRequest("lamp", 600_000, null, null, null, true))).auctionId();
+        String auctionId = VirtualTime.answer(feed.house().start(new StartRequest("lamp", 600_000, null, null, null, true, null))).auctionId();
         VirtualTime.answer(feed.house().bid(auctionId, 9_000, null));
         VirtualTime.answer(feed.nodes().cutPower());
         ClusterView off = await("all are shown dead", view -> view.nodes().stream().allMatch(node -> node.health() == NodeHealth.DEAD));
@@ -106,7 +106,7 @@ class SimulatedFeedTest {
     @Test
     void shouldBidUnderTheUidOfThePersonAtTheWindow() {
         settled();
-        String auctionId = VirtualTime.answer(feed.house().start(new StartRequest("lamp", 600_000, null, null, null, true))).auctionId();
+        String auctionId = VirtualTime.answer(feed.house().start(new StartRequest("lamp", 600_000, null, null, null, true, null))).auctionId();
         assertThat(VirtualTime.answer(feed.house().bid(auctionId, 9_000, null)).outcome().by()).isEqualTo(ME.toString());
         Uid other = new Uid(8);
         feed.introduce(other, "tove");

@@ -302,7 +302,7 @@ class ClusterModelTest {
     private static NodeStatus ofGroup(long number, NodeStatus s) {
         NodeStatus.Details details = new NodeStatus.Details(true, 2_000,
             List.of(new NodeStatus.ElectionReport(1, "idle", "1.1", 1, true, "", "", 0, 0, 0, "", ""),
-                new NodeStatus.ElectionReport(number, "idle", "1.1", 1, true, "", "", 0, 0, 0, "", "")), null, null, null, -1, List.of());
+                new NodeStatus.ElectionReport(number, "idle", "1.1", 1, true, "", "", 0, 0, 0, "", "")), null, null, null, -1, List.of(), null, null, null, null, 0);
         return new NodeStatus(s.uid(), s.name(), s.address(), s.incarnation(), s.phase(), s.role(), s.auctionId(), s.view(), s.epoch(), s.inm(), s.caretaker(),
             s.successor(), s.predecessor(), s.suspicions(), s.election(), s.ringLog(), s.auction(), s.lastHeardMs(), s.datagramsSent(), s.datagramsResent(),
             s.sentAtMs(), details);
@@ -316,7 +316,7 @@ class ClusterModelTest {
     }
 
     private static NodeStatus.LogStatus logOfEpoch(long epoch) {
-        return new NodeStatus.LogStatus("leader", epoch, 1, 1, List.of(epoch + ".1+"), "");
+        return new NodeStatus.LogStatus("leader", epoch, 1, 1, List.of(epoch + ".1+"), "", null, null);
     }
 
     @Test
@@ -473,10 +473,10 @@ class ClusterModelTest {
     /** On its side of a partition it took bids that never counted. */
     @Test
     void shouldNotCallCommittedEntriesMissingSinceAFormerActiveHasALongerLog() {
-        feed.say(Statuses.of(1, RING, "active", "lamp-3", new NodeStatus.LogStatus("leader", 1, 40, 2, List.of("1.39-", "1.40-"), "")));
-        feed.say(Statuses.of(2, RING, "active", "lamp-3", new NodeStatus.LogStatus("leader", 2, 3, 3, List.of("1.1+", "1.2+", "2.3+"), "")));
+        feed.say(Statuses.of(1, RING, "active", "lamp-3", new NodeStatus.LogStatus("leader", 1, 40, 2, List.of("1.39-", "1.40-"), "", null, null)));
+        feed.say(Statuses.of(2, RING, "active", "lamp-3", new NodeStatus.LogStatus("leader", 2, 3, 3, List.of("1.1+", "1.2+", "2.3+"), "", null, null)));
         assertThat(node(2).cells()).extracting(LogCell::state).containsExactly(LogCell.State.COMMITTED, LogCell.State.COMMITTED, LogCell.State.COMMITTED);
-        feed.say(Statuses.of(1, RING, "follower", "lamp-3", new NodeStatus.LogStatus("candidate", 9, 40, 2, List.of("1.39-", "1.40-"), "")));
+        feed.say(Statuses.of(1, RING, "follower", "lamp-3", new NodeStatus.LogStatus("candidate", 9, 40, 2, List.of("1.39-", "1.40-"), "", null, null)));
         assertThat(node(2).cells()).as("nobody elects it").extracting(LogCell::index).containsExactly(1L, 2L, 3L);
     }
 
@@ -529,6 +529,6 @@ class ClusterModelTest {
     }
 
     private static NodeStatus.LogStatus log(long last, long commit, String... tail) {
-        return new NodeStatus.LogStatus("follower", 1, last, commit, List.of(tail), "");
+        return new NodeStatus.LogStatus("follower", 1, last, commit, List.of(tail), "", null, null);
     }
 }

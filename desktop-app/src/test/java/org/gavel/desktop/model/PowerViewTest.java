@@ -38,7 +38,7 @@ class PowerViewTest {
         ClusterView view = at(50);
         assertThat(view.alive()).isZero();
         assertThat(view.power().count(NodePower.OFF)).isEqualTo(RING);
-        assertThat(view.banners()).containsExactly(new Banner(Banner.Kind.POWER_OFF, "The power is off."));
+        assertThat(view.banners()).containsExactly(Banner.of(Banner.Kind.POWER_OFF, "The power is off."));
     }
 
     @Test

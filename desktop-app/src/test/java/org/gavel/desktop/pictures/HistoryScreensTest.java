@@ -74,7 +74,7 @@ class HistoryScreensTest {
 
     @Test
     void shouldShowWhoEndedAnotherUsersAuction() throws IOException {
-        id = as("Noa", client -> client.start(new StartRequest("lamp", 600_000L, null, null, null, true)))
+        id = as("Noa", client -> client.start(new StartRequest("lamp", 600_000L, null, null, null, true, null)))
                 .auctionId();
         as("Noa", client -> client.say(id, SaleWord.maximum("", 95_00, 0)));
         studio.pass(3_000);

@@ -15,6 +15,7 @@ import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.Departure;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.Json;
 
@@ -45,7 +46,7 @@ public final class FakeContinuation {
         if (isPaused) {
             return new Census(Optional.empty(), List.of(copy(CopyStatus.State.NO_MEMBER, EPOCH, PAUSED_MS)), List.of());
         }
-        Quorums writable = new Quorums(true, false, Map.of());
+        Quorums writable = new Quorums(true, false, Map.of(), false, false, null, null);
         ClusterStatus status = new ClusterStatus(
                 FakeEvent.NAME, "1", NODE.uid(), List.of(NODE), null, null, null, null, null, null, null, writable);
         return new Census(
@@ -55,7 +56,8 @@ public final class FakeContinuation {
     }
 
     private static CopyStatus copy(CopyStatus.State state, long epoch, long pausedMs) {
-        Computer own = new Computer(new Uid(1), "Desk 1", Computer.Platform.LINUX, List.of(Statuses.uid(0)), false);
+        Computer own =
+                new Computer(new Uid(1), "Desk 1", Computer.Platform.LINUX, List.of(Statuses.uid(0)), Departure.NONE);
         String profile = Json.object("event", new EventProfile(Map.of(), List.of(own)).toJson())
                 .toString();
         return new CopyStatus(NODE, own.id().toString(), state, epoch, pausedMs, PAUSED_MS, profile, List.of());

@@ -17,7 +17,7 @@ public final class SampleSale {
     private String state = "running";
     private String front;
     private long seq;
-    private List<BidderInfo> bidders = List.of(new BidderInfo(17, NOA, "noa", 1));
+    private List<BidderInfo> bidders = List.of(new BidderInfo(17, NOA, "noa", 1, null));
 
     private SampleSale(String way, String clerk) {
         this.way = way;
@@ -82,7 +82,7 @@ public final class SampleSale {
     /** Opens a lot of which any number can be bought at a fixed price. */
     public SampleSale offer(int number, long cents) {
         LotInfo lot = open(number).lots.get(number - 1);
-        FixedPriceInfo offer = new FixedPriceInfo(cents, null, 0, List.of());
+        FixedPriceInfo offer = new FixedPriceInfo(cents, null, 0, List.of(), null);
         lots.set(
                 number - 1,
                 new LotInfo(

@@ -47,17 +47,17 @@ public record ItemCatalogue(List<Item> items) {
     /** The dozen that a node has without {@code --items}. */
     public static ItemCatalogue samples() {
         return new ItemCatalogue(List.of(
-                new Item("lamp", "Banker's lamp", "Brass foot, green glass shade, rewired", 40_00, 5_00, null),
-                new Item("sextant", "Brass sextant", "Six-inch arc, in its mahogany case, about 1890", 220_00, 10_00, 300_00L),
-                new Item("globe", "Library globe", "Thirty centimetres, borders of 1936, walnut stand", 150_00, 10_00, null),
-                new Item("typewriter", "Portable typewriter", "Types every letter, with a fresh ribbon and its case", 60_00, 5_00, null),
-                new Item("chessboard", "Walnut chessboard", "Inlaid squares of five centimetres, weighted pieces", 80_00, 5_00, null),
-                new Item("barometer", "Ship's barometer", "Aneroid, brass bezel, reads a little high", 95_00, 5_00, 120_00L),
-                new Item("clock", "Mantel clock", "Eight-day movement, strikes the half hours", 180_00, 10_00, 240_00L),
-                new Item("atlas", "Sea atlas", "Forty hand-coloured plates, spine repaired", 320_00, 20_00, 450_00L),
-                new Item("violin", "Student violin", "Full size, spruce top, with bow and case", 140_00, 10_00, null),
-                new Item("teapot", "Silver teapot", "Half a litre, hallmarked 1911, ebony handle", 110_00, 5_00, null),
-                new Item("telescope", "Field telescope", "Three draws, leather sleeve, sharp to the edge", 90_00, 5_00, null),
-                new Item("mirror", "Gilt mirror", "Oval, sixty by ninety centimetres, old glass", 70_00, 5_00, null)));
+                Item.of("lamp", "Banker's lamp", "Brass foot, green glass shade, rewired", 40_00, 5_00, null),
+                Item.of("sextant", "Brass sextant", "Six-inch arc, in its mahogany case, about 1890", 220_00, 10_00, 300_00L),
+                Item.of("globe", "Library globe", "Thirty centimetres, borders of 1936, walnut stand", 150_00, 10_00, null),
+                Item.of("typewriter", "Portable typewriter", "Types every letter, with a fresh ribbon and its case", 60_00, 5_00, null),
+                Item.of("chessboard", "Walnut chessboard", "Inlaid squares of five centimetres, weighted pieces", 80_00, 5_00, null),
+                Item.of("barometer", "Ship's barometer", "Aneroid, brass bezel, reads a little high", 95_00, 5_00, 120_00L),
+                Item.of("clock", "Mantel clock", "Eight-day movement, strikes the half hours", 180_00, 10_00, 240_00L),
+                Item.of("atlas", "Sea atlas", "Forty hand-coloured plates, spine repaired", 320_00, 20_00, 450_00L),
+                Item.of("violin", "Student violin", "Full size, spruce top, with bow and case", 140_00, 10_00, null),
+                Item.of("teapot", "Silver teapot", "Half a litre, hallmarked 1911, ebony handle", 110_00, 5_00, null),
+                Item.of("telescope", "Field telescope", "Three draws, leather sleeve, sharp to the edge", 90_00, 5_00, null),
+                Item.of("mirror", "Gilt mirror", "Oval, sixty by ninety centimetres, old glass", 70_00, 5_00, null)));
     }
 }

@@ -68,7 +68,7 @@ public final class ListedItems {
         List<Item> items = new ArrayList<>();
         Set<String> ids = new HashSet<>();
         for (Lot lot : list.lots()) {
-            NewItem titled = new NewItem(null, lot.title(), null, 0, 1, null);
+            NewItem titled = new NewItem(null, lot.title(), null, 0, 1, null, null, null);
             int attempt = 1;
             while (!ids.add(titled.candidate(attempt).id())) {
                 attempt++;

@@ -37,8 +37,8 @@ class ItemsFileTest {
     void shouldReadAnArrayOfItems() throws IOException, LotsFileException {
         Path file = file("\ufeff[" + LAMP + ",\n{\"id\":\"globe\",\"title\":\"Gl\u00f6be\",\"description\":\"round\",\"startPriceCents\":0,"
                 + "\"incrementCents\":1,\"reserveCents\":7}]\n");
-        assertThat(ItemsFile.read(file, note -> {}).items()).containsExactly(new Item("lamp", "Lamp", null, 4000, 500, null),
-                new Item("globe", "Gl\u00f6be", "round", 0, 1, 7L));
+        assertThat(ItemsFile.read(file, note -> {}).items()).containsExactly(Item.of("lamp", "Lamp", null, 4000, 500, null),
+                Item.of("globe", "Gl\u00f6be", "round", 0, 1, 7L));
     }
 
     /** As spreadsheets, scripts and text editors save it. */
@@ -46,15 +46,15 @@ class ItemsFileTest {
     void shouldReadWhatWasSavedOtherwise() throws IOException, LotsFileException {
         String text = "[{\"id\":12,\"title\":1984,\"description\":\"Orwell,\\r\\nfirst edition\",\"startPriceCents\":\"4000\",\"incrementCents\":500.0,\"reserveCents\":null},]";
         Path file = Files.write(directory.resolve("items.json"), ("\ufeff" + text).getBytes(StandardCharsets.UTF_16LE));
-        assertThat(ItemsFile.read(file, note -> {}).items()).containsExactly(new Item("12", "1984", "Orwell,\nfirst edition", 4000, 500, null));
+        assertThat(ItemsFile.read(file, note -> {}).items()).containsExactly(Item.of("12", "1984", "Orwell,\nfirst edition", 4000, 500, null));
     }
 
     /** What it does not say is filled in: a step of about a tenth, and the lot's number as a word that can be typed. */
     @Test
     void shouldTakeAnOrganisersList() throws IOException, LotsFileException {
         Path file = Files.writeString(directory.resolve("list.csv"), "Lot;Item;Price;Reserve;Step\n12 A;Bicycle;80,00;120,00;10,00\n3;Picture;1.250,00;;\n4;Cup;;;\n");
-        assertThat(ItemsFile.read(file, note -> {}).items()).containsExactly(new Item("12-a", "Bicycle", null, 8_000, 1_000, 12_000L), new Item("3", "Picture", null, 125_000, 10_000, null),
-            new Item("4", "Cup", null, 50, 50, null));
+        assertThat(ItemsFile.read(file, note -> {}).items()).containsExactly(Item.of("12-a", "Bicycle", null, 8_000, 1_000, 12_000L), Item.of("3", "Picture", null, 125_000, 10_000, null),
+            Item.of("4", "Cup", null, 50, 50, null));
 
         Files.writeString(file, "Lot;Item\n3;Cup\n#3;Vase\n");
         assertThatThrownBy(() -> ItemsFile.read(file, note -> {})).isInstanceOf(LotsFileException.class).hasMessageContainingAll("row 3", "as lot '3' in row 2");

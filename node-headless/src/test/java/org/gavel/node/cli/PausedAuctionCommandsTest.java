@@ -33,7 +33,7 @@ class PausedAuctionCommandsTest {
                 3,
                 42_000,
                 SENTENCE,
-                new AuctionInfo.Copies(1, 3, List.of("amber", "coral"))));
+                new AuctionInfo.Copies(1, 3, List.of("amber", "coral"), false, null)));
     }
 
     @Test
@@ -116,7 +116,7 @@ class PausedAuctionCommandsTest {
 
     @Test
     void shouldAdviseReconnectingAnAuctionThatMayBeTakingBids() {
-        AuctionInfo.Copies copies = new AuctionInfo.Copies(1, 3, List.of("amber", "coral"), true);
+        AuctionInfo.Copies copies = new AuctionInfo.Copies(1, 3, List.of("amber", "coral"), true, null);
         program.house.auctions = List.of(new AuctionInfo(
                 "lamp-3",
                 4,

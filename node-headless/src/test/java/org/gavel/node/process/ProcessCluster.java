@@ -103,7 +103,7 @@ final class ProcessCluster implements AutoCloseable {
         if (!given.contains("--data") && !given.contains("--no-data")) {
             options.add("--no-data");
         }
-        return processes.start(new NodeLaunch(name, port, new Uid(started * UID_STEP + started), "node" + started, JvmFlags.SMALL_FOOTPRINT, options));
+        return processes.start(NodeLaunch.onLoopback(name, port, new Uid(started * UID_STEP + started), "node" + started, JvmFlags.SMALL_FOOTPRINT, options));
     }
 
     void awaitSettled(int nodes) throws InterruptedException {

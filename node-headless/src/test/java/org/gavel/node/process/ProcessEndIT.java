@@ -71,7 +71,7 @@ class ProcessEndIT {
             LocalNode first = cluster.process(cluster.awaitRole("idle"));
             NodeLaunch launch = first.launch();
 
-            LocalNode twin = cluster.processes().start(new NodeLaunch(launch.cluster(), launch.port(), launch.uid(), "twin", JvmFlags.SMALL_FOOTPRINT, List.of()));
+            LocalNode twin = cluster.processes().start(NodeLaunch.onLoopback(launch.cluster(), launch.port(), launch.uid(), "twin", JvmFlags.SMALL_FOOTPRINT, List.of()));
 
             assertThat(twin.awaitEnd(ProcessCluster.PATIENCE_MS)).as("the twin ends by itself").isTrue();
             assertThat(twin.exitCode()).isEqualTo(REFUSED);
@@ -86,7 +86,7 @@ class ProcessEndIT {
         try (ProcessCluster cluster = new ProcessCluster()) {
             cluster.start(3);
             try (NodeProcesses demo = new NodeProcesses(ProcessCluster.program())) {
-                demo.start(new NodeLaunch(cluster.name(), cluster.port(), new Uid(1), "demo", JvmFlags.SMALL_FOOTPRINT, List.of()));
+                demo.start(NodeLaunch.onLoopback(cluster.name(), cluster.port(), new Uid(1), "demo", JvmFlags.SMALL_FOOTPRINT, List.of()));
                 cluster.awaitSettled(4);
             }
             cluster.awaitGoodbye(List.of(new Uid(1)));

@@ -89,7 +89,7 @@ class RushMeasurement {
                     new ArrayList<>(List.of("--data", folder.resolve("disk" + i).toString()));
             options.addAll(i <= WEB_NODES ? List.of("--web", "0") : List.of());
             cluster.processes()
-                    .start(new NodeLaunch(
+                    .start(NodeLaunch.onLoopback(
                             cluster.name(), cluster.port(), new Uid(i), "node" + i, JvmFlags.EVENT_NODE, options));
         }
         cluster.awaitSettled(WEB_NODES + 1);

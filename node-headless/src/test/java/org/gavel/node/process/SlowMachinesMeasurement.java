@@ -89,7 +89,7 @@ class SlowMachinesMeasurement {
             }
             Uid uid = new Uid((long) (NODES + 1 - i) << 56);
             cluster.processes()
-                    .start(new NodeLaunch(cluster.name(), cluster.port(), uid, "node" + i, List.of(), options))
+                    .start(NodeLaunch.onLoopback(cluster.name(), cluster.port(), uid, "node" + i, List.of(), options))
                     .awaitReady(ProcessCluster.PATIENCE_MS);
         }
         cluster.awaitSettled(NODES);

@@ -91,7 +91,8 @@ class WebMeasurement {
             List<String> options =
                     List.of("--web", "0", "--data", folder.resolve("disk" + i).toString());
             cluster.processes()
-                    .start(new NodeLaunch(cluster.name(), cluster.port(), new Uid(i), "node" + i, FLAGS, options));
+                    .start(NodeLaunch.onLoopback(
+                            cluster.name(), cluster.port(), new Uid(i), "node" + i, FLAGS, options));
         }
         cluster.awaitSettled(NODES);
     }

@@ -98,7 +98,7 @@ class AuctionEndTest {
     @Test
     void shouldNotSellBelowTheReserveAfterATakeOver() {
         cluster.start(8).settle();
-        StartRequest withReserve = new StartRequest("lamp", 30_000, "sela", 10_000L, 90_000L, false);
+        StartRequest withReserve = new StartRequest("lamp", 30_000, "sela", 10_000L, 90_000L, false, null);
         cluster.await("the start", cluster.bidder("sela").client.start(withReserve), 20_000);
         cluster.join(mika, LAMP);
         assertThat(cluster.bid(mika, LAMP, 20_000).accepted()).isTrue();
@@ -115,7 +115,7 @@ class AuctionEndTest {
     @Test
     void shouldSellAtTheReserveAfterATakeOver() {
         cluster.start(8).settle();
-        cluster.await("the start", cluster.bidder("sela").client.start(new StartRequest("lamp", 30_000, "sela", 10_000L, 90_000L, false)), 20_000);
+        cluster.await("the start", cluster.bidder("sela").client.start(new StartRequest("lamp", 30_000, "sela", 10_000L, 90_000L, false, null)), 20_000);
         cluster.join(mika, LAMP);
         cluster.active(LAMP).host.crash();
         assertThat(cluster.bid(mika, LAMP, 90_000).accepted()).isTrue();

@@ -40,7 +40,7 @@ class BlockedMaximumsTest {
 
     private void begin(long seed) {
         cluster = new SimulatedCluster(TestSeed.or(seed))
-                .items(List.of(new Item("lamp", "Lamp", null, 10_00, 1_00, null)));
+                .items(List.of(Item.of("lamp", "Lamp", null, 10_00, 1_00, null)));
         evening = new WebEvening(cluster);
         cluster.start(10).settle();
         evening.beginSale(3);
@@ -52,7 +52,8 @@ class BlockedMaximumsTest {
     }
 
     private BidAnswer offer(GuestView guest, String auctionId, String lot, BidKind kind, long cents) {
-        return evening.await(node.bid(guest, auctionId, lot, new GuestOffer(kind, cents, 1), "key-" + ++keys));
+        return evening.await(
+                node.bid(guest, auctionId, lot, new GuestOffer(kind, cents, 1, false, ""), "key-" + ++keys));
     }
 
     private void maximum(GuestView guest, String auctionId, String lot, long cents) {

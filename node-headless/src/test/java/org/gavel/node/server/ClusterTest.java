@@ -61,7 +61,7 @@ class ClusterTest {
         cluster.start(11).settle();
         Bidder sela = cluster.bidder("sela");
         StartResult own = cluster.startAuction(sela, "lamp", 60_000);
-        StartResult house = cluster.await("the house's start", sela.client.start(new StartRequest("globe", 60_000, "sela", null, null, true)), 30_000);
+        StartResult house = cluster.await("the house's start", sela.client.start(new StartRequest("globe", 60_000, "sela", null, null, true, null)), 30_000);
 
         assertThat(bid(sela, own, 100_000).reason()).contains("you can't bid on your own item");
         assertThat(bid(sela, house, 100_000).accepted()).isTrue();

@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 /** Tests that an item in a cluster with operators belongs to the key that added it. */
 class ItemOwnersTest {
     private static final ClusterKey CLUSTER_KEY = ClusterKey.of(Phrase.parse("amber kite lemon otter wire"), "hall");
-    private static final NewItem VASE = new NewItem(null, "Blue vase", null, 10_00, 1_00, null);
-    private static final ItemEdit RENAME = new ItemEdit("Urn", null, null, null, null, false);
+    private static final NewItem VASE = new NewItem(null, "Blue vase", null, 10_00, 1_00, null, null, null);
+    private static final ItemEdit RENAME = new ItemEdit("Urn", null, null, null, null, false, null, false, null);
 
     private final World world = new World(3);
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests changes of the built-in catalogue on nodes that crash, from a client's point of view. */
 class ItemsInClusterTest {
-    private static final NewItem VASE = new NewItem(null, "Blue vase", null, 10_00, 1_00, null);
+    private static final NewItem VASE = new NewItem(null, "Blue vase", null, 10_00, 1_00, null, null, null);
 
     private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1)).lasting();
     private final Bidder anna = cluster.bidder("anna");
@@ -43,7 +43,7 @@ class ItemsInClusterTest {
         String title = "L" + letter.repeat(Item.TITLE_CHARS_MAX - 1);
         String description = letter.repeat(Item.DESCRIPTION_CHARS_MAX);
         return IntStream.range(from, from + count)
-                .mapToObj(i -> new Item("lot" + i, title, description, 1, 1, null))
+                .mapToObj(i -> Item.of("lot" + i, title, description, 1, 1, null))
                 .toList();
     }
 
@@ -51,7 +51,7 @@ class ItemsInClusterTest {
     void shouldAuctionAnAddedItemOnItsEditedTerms() {
         cluster.start(6).settle();
         String id = await(items.add(VASE)).id();
-        await(items.edit(id, new ItemEdit(null, null, 70_00L, null, null, false)));
+        await(items.edit(id, new ItemEdit(null, null, 70_00L, null, null, false, null, false, null)));
         String auctionId = cluster.startAuction(anna, id, 10_000).auctionId();
         assertThat(cluster.refusal(items.remove(id))).contains("belongs to auction " + auctionId);
         Bidder bert = cluster.bidder("bert");
@@ -121,7 +121,8 @@ class ItemsInClusterTest {
                 .startsWith("item 2:");
         assertThat(cluster.refusal(items.importAll(List.of(VASE.withId("a"), VASE.withId("a")))))
                 .startsWith("item 2:");
-        assertThat(cluster.refusal(items.edit("lamp", new ItemEdit(null, null, -1L, null, null, false))))
+        assertThat(cluster.refusal(
+                        items.edit("lamp", new ItemEdit(null, null, -1L, null, null, false, null, false, null))))
                 .contains("negative");
         assertThat(cluster.refusal(items.remove("x".repeat(500)))).startsWith("there is no item");
         assertThat(cluster.refusal(items.list(ItemQuery.of("", 0)))).contains("1 to 1000");

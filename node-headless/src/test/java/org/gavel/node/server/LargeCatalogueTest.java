@@ -27,7 +27,7 @@ class LargeCatalogueTest {
         List<Item> items = new ArrayList<>();
         for (int i = 0; i < ITEMS; i++) {
             String id = String.format("%0" + Item.ID_CHARS_MAX + "d", i);
-            items.add(new Item(
+            items.add(Item.of(
                     id,
                     letter.repeat(Item.TITLE_CHARS_MAX / letter.length()),
                     letter.repeat(Item.DESCRIPTION_CHARS_MAX / letter.length()),
@@ -53,7 +53,7 @@ class LargeCatalogueTest {
         String last = items.get(ITEMS - 1).id();
         cluster.await(
                 "the last one can be sold",
-                ada.client.start(new StartRequest(last, 60_000, "ada", null, null, false)),
+                ada.client.start(new StartRequest(last, 60_000, "ada", null, null, false, null)),
                 10_000);
         ClusterStatus status = cluster.await("the status arrives", ada.client.status(), 5_000);
         assertThat(status.auctions()).singleElement().satisfies(auction -> assertThat(auction.title())

@@ -113,7 +113,7 @@ class ManyWatchersTest {
     @ValueSource(booleans = {false, true})
     void shouldServeTheClassWithoutANeedlessFailover(boolean allAtOnce) {
         List<Item> items = IntStream.range(0, 7)
-                .mapToObj(i -> new Item("item" + i, "Item " + i, "", 100, 100, null))
+                .mapToObj(i -> Item.of("item" + i, "Item " + i, "", 100, 100, null))
                 .toList();
         List<TraceEvent> deaths = new ArrayList<>();
         cluster.net.onTrace(event -> event.is(TraceKind.DEAD), deaths::add);

@@ -38,7 +38,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("ci")
 class MaximumBidsInClusterTest {
-    private static final Item LAMP = new Item("lamp", "Lamp", null, 5_00, 1_00, null).withBuyNow(80_00L);
+    private static final Item LAMP =
+            Item.of("lamp", "Lamp", null, 5_00, 1_00, null).withBuyNow(80_00L);
 
     private SimulatedCluster cluster;
     private Bidder clara;
@@ -136,14 +137,14 @@ class MaximumBidsInClusterTest {
         assertThat(quote(anna)).isEqualTo(new Quote(5_00, 6_00, true, 30_00L, null));
         Bidder again = restarted(anna);
         assertThat(quote(again)).isEqualTo(quote(anna));
-        assertThat(quote(ben)).isEqualTo(new Quote(5_00, 6_00, false));
+        assertThat(quote(ben)).isEqualTo(new Quote(5_00, 6_00, false, null, null));
 
         await(maximum(again, 25_00));
         assertThat(quote(anna).maximumCents()).isEqualTo(25_00);
         await(maximum(ben, 26_00));
-        assertThat(quote(anna)).isEqualTo(new Quote(26_00, 27_00, false));
+        assertThat(quote(anna)).isEqualTo(new Quote(26_00, 27_00, false, null, null));
         send(anna, SaleWord.bid(lot, 27_00, 0));
-        assertThat(quote(anna)).isEqualTo(new Quote(27_00, 28_00, true));
+        assertThat(quote(anna)).isEqualTo(new Quote(27_00, 28_00, true, null, null));
     }
 
     @ParameterizedTest

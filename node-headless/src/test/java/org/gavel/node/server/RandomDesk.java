@@ -161,7 +161,8 @@ final class RandomDesk {
 
     private String startAuction() {
         String item = evening.await(evening.house.list()).items().get(0).id();
-        return evening.await(evening.house.start(new StartRequest(item, AUCTION_MS, null, START_CENTS, 1L, false)))
+        return evening.await(
+                        evening.house.start(new StartRequest(item, AUCTION_MS, null, START_CENTS, 1L, false, null)))
                 .auctionId();
     }
 

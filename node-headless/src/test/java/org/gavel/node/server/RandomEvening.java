@@ -106,7 +106,7 @@ final class RandomEvening {
 
     /** Returns true if the bid was accepted. */
     boolean bidByPhone(GuestView guest, String auctionId, String lot, BidKind kind, long cents) {
-        return attempt(() -> web.bid(guest, auctionId, lot, new GuestOffer(kind, cents, 1), "key-" + ++keys))
+        return attempt(() -> web.bid(guest, auctionId, lot, new GuestOffer(kind, cents, 1, false, ""), "key-" + ++keys))
                 .filter(answer -> answer.result().equals("accepted"))
                 .isPresent();
     }

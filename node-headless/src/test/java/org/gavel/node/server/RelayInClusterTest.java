@@ -64,7 +64,7 @@ class RelayInClusterTest {
 
     private static RelayedBid bid(WebGuest guest, String key, long cents) {
         return new RelayedBid(
-                guest.uid(), guest.name(), guest.paddle(), RelayedBid.hashOf(key), BidKind.BID, "1", cents);
+                guest.uid(), guest.name(), guest.paddle(), RelayedBid.hashOf(key), BidKind.BID, "1", cents, 1);
     }
 
     /** Even seeds kill the auctioneer; odd ones freeze it, so that it wakes up with commands in its socket. */

@@ -80,7 +80,7 @@ class RingTest {
     void shouldTakeInManyAtOnceByTheStateWhereTheLogIsLong() {
         cluster.start(5).settle();
         Running inm = cluster.inm();
-        RingCommand refused = new ItemCommand.Catalogue(ItemCatalogue.samples().items());
+        RingCommand refused = ItemCommand.Catalogue.of(ItemCatalogue.samples().items());
         for (int i = 0; i < 100; i++) {
             inm.host.execute(() -> inm.node.ring().group().propose(refused.toBytes(), 0));
             cluster.run(10); // An equal proposal is ignored until the last one is committed.

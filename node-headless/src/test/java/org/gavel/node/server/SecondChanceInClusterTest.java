@@ -33,7 +33,7 @@ class SecondChanceInClusterTest {
     void sellToTheThirdOfThreePhones() {
         cluster.start(7).settle();
         WebModel web = evening.webNode();
-        auction = evening.await(desk.start(new StartRequest("lamp", 30_000, "clara", 10_00L, null, false)))
+        auction = evening.await(desk.start(new StartRequest("lamp", 30_000, "clara", 10_00L, null, false, null)))
                 .auctionId();
         for (int paddle = 11; paddle <= 13; paddle++) {
             String token = WebEvening.token("phone" + paddle);
@@ -41,7 +41,8 @@ class SecondChanceInClusterTest {
             evening.await(desk.web().addTokens(List.of(paddle), () -> token));
             cluster.run(1_000);
             GuestView guest = evening.await(web.guest(token)).orElseThrow();
-            evening.await(web.bid(guest, auction, "1", new GuestOffer(BidKind.BID, paddle * 100_00L, 1), token));
+            evening.await(
+                    web.bid(guest, auction, "1", new GuestOffer(BidKind.BID, paddle * 100_00L, 1, false, ""), token));
         }
         cluster.run(60_000);
         assertThat(ledger().row(auction, "").buyer().label()).isEqualTo("Guest13 (13)");

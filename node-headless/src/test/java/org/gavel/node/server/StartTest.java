@@ -350,7 +350,7 @@ class StartTest {
         Bidder sela = cluster.bidder("sela");
         String longName = "lamp".repeat(500);
         assertThat(cluster.refusal(sela.client.start(StartRequest.of(longName, 60_000)))).startsWith("an item ID can have at most 40 characters");
-        assertThat(cluster.refusal(sela.client.start(new StartRequest("lamp", 60_000, longName, null, null, false)))).startsWith("a name has at most ");
+        assertThat(cluster.refusal(sela.client.start(new StartRequest("lamp", 60_000, longName, null, null, false, null)))).startsWith("a name has at most ");
         assertThat(cluster.refusal(sela.client.release(longName))).startsWith("an item ID can have at most 40 characters");
 
         assertThat(cluster.startAuction(sela, "lamp", 60_000).auctionId()).isEqualTo("lamp-1");

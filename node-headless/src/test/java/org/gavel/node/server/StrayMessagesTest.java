@@ -177,7 +177,7 @@ class StrayMessagesTest {
     }
 
     private static String soldTo(String name) {
-        return new String(new Outcome("closed", Outcome.Result.ACCEPTED, Uid.NOBODY, name, 1, Standing.NONE, true, "").toJson(), StandardCharsets.UTF_8);
+        return new String(Outcome.of("closed", Outcome.Result.ACCEPTED, Uid.NOBODY, name, 1, Standing.NONE, true, "").toJson(), StandardCharsets.UTF_8);
     }
 
     private static Message.ActiveReport report(NodeRef active, long epoch) {

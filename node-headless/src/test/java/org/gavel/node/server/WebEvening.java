@@ -83,7 +83,7 @@ final class WebEvening {
     }
 
     BidAnswer bid(WebModel node, GuestView guest, String lot, long cents, String key) {
-        return await(node.bid(guest, SALE, lot, new GuestOffer(BidKind.BID, cents, 1), key));
+        return await(node.bid(guest, SALE, lot, new GuestOffer(BidKind.BID, cents, 1, false, ""), key));
     }
 
     <T> T await(CompletableFuture<T> answer) {

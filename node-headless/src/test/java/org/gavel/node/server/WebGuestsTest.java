@@ -217,7 +217,7 @@ class WebGuestsTest {
     private void bidByPhone(String auctionId, WebGuest guest, long cents) {
         long group = cluster.auction(auctionId).assignment().group();
         AuctionRelay relay = cluster.bidder("relay").client.relay(auctionId, group, new RelayListener() {});
-        RelayedBid bid = new RelayedBid(guest.uid(), guest.name(), guest.paddle(), cents, BidKind.BID, "1", cents);
+        RelayedBid bid = new RelayedBid(guest.uid(), guest.name(), guest.paddle(), cents, BidKind.BID, "1", cents, 1);
         assertThat(await(relay.bid(bid)).reason()).isNullOrEmpty();
     }
 

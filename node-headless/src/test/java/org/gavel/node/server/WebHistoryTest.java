@@ -72,7 +72,7 @@ class WebHistoryTest {
 
     @Test
     void shouldShowRefusalsAndMaximumsOnlyToTheirGuest() {
-        evening.await(web.bid(anna, SALE, "1", new GuestOffer(BidKind.MAXIMUM, 50_00, 1), "a"));
+        evening.await(web.bid(anna, SALE, "1", new GuestOffer(BidKind.MAXIMUM, 50_00, 1, false, ""), "a"));
         evening.say(SaleWord.of(SaleAction.CLOSE_LOTS, "1", ""));
         assertThat(history(ben).lastAttempt()).isEmpty();
         evening.bid(evening.webNode(), ben, "1", 60_00, "b");
@@ -88,7 +88,7 @@ class WebHistoryTest {
 
     @Test
     void shouldShowAGuestTheSettingOfTheirMaximumAndItsRemoval() {
-        evening.await(web.bid(anna, SALE, "1", new GuestOffer(BidKind.MAXIMUM, 50_00, 1), "a"));
+        evening.await(web.bid(anna, SALE, "1", new GuestOffer(BidKind.MAXIMUM, 50_00, 1, false, ""), "a"));
         assertThat(history(anna).lines())
                 .extracting(HistoryLine::kind)
                 .containsExactly(HistoryLine.Kind.BID, HistoryLine.Kind.MAXIMUM);
@@ -132,7 +132,7 @@ class WebHistoryTest {
     }
 
     private void setMaximum(GuestView guest, long cents) {
-        evening.await(web.bid(guest, SALE, "1", new GuestOffer(BidKind.MAXIMUM, cents, 1), "max-" + cents));
+        evening.await(web.bid(guest, SALE, "1", new GuestOffer(BidKind.MAXIMUM, cents, 1, false, ""), "max-" + cents));
     }
 
     @ParameterizedTest

@@ -83,7 +83,8 @@ class WebModelInClusterTest {
     }
 
     private BidAnswer maximum(GuestView guest, String saleId, String lot, long cents) {
-        return evening.await(web.bid(guest, saleId, lot, new GuestOffer(BidKind.MAXIMUM, cents, 1), "max-" + cents));
+        return evening.await(
+                web.bid(guest, saleId, lot, new GuestOffer(BidKind.MAXIMUM, cents, 1, false, ""), "max-" + cents));
     }
 
     private void assertRefused(GuestRefusal.Kind kind, CompletableFuture<?> answer) {
@@ -95,7 +96,7 @@ class WebModelInClusterTest {
 
     private String startLamp(long durationMs, Long reserveCents) {
         return evening.await(evening.clerk.client.start(
-                        new StartRequest("lamp", durationMs, null, 10_00L, reserveCents, false)))
+                        new StartRequest("lamp", durationMs, null, 10_00L, reserveCents, false, null)))
                 .auctionId();
     }
 
@@ -134,8 +135,9 @@ class WebModelInClusterTest {
             }
         });
         List<LotView> changedAtAnswer = new ArrayList<>();
-        BidAnswer answer = evening.await(web.bid(ben, SALE, "400", new GuestOffer(BidKind.BID, 15_00, 1), "b")
-                .whenComplete((done, failure) -> changedAtAnswer.addAll(changed)));
+        BidAnswer answer =
+                evening.await(web.bid(ben, SALE, "400", new GuestOffer(BidKind.BID, 15_00, 1, false, ""), "b")
+                        .whenComplete((done, failure) -> changedAtAnswer.addAll(changed)));
 
         assertThat(answer)
                 .isEqualTo(new BidAnswer("accepted", sale().seq(), 15_00, 16_00, null, null, true, null, false));
@@ -304,7 +306,7 @@ class WebModelInClusterTest {
 
         assertThat(repeat)
                 .isEqualTo(new BidAnswer("accepted", first.seq(), 10_00, 11_00, null, null, true, null, true));
-        GuestOffer more = new GuestOffer(BidKind.BID, 12_00, 1);
+        GuestOffer more = new GuestOffer(BidKind.BID, 12_00, 1, false, "");
         assertRefused(GuestRefusal.Kind.KEY_REUSED, other.bid(anna, SALE, "1", more, "a"));
         assertRefused(GuestRefusal.Kind.SALE_OVER, other.bid(anna, SALE, "1", more, "b"));
         assertRefused(GuestRefusal.Kind.UNKNOWN_LOT, other.bid(anna, SALE, "9", more, "b"));
@@ -390,7 +392,7 @@ class WebModelInClusterTest {
         cluster.run(100);
         assertThat(lot("2").status().buyNowCents()).isEqualTo(40_00);
 
-        assertThat(evening.await(web.bid(card, SALE, "2", new GuestOffer(BidKind.BUY_NOW, 40_00, 1), "a"))
+        assertThat(evening.await(web.bid(card, SALE, "2", new GuestOffer(BidKind.BUY_NOW, 40_00, 1, false, ""), "a"))
                         .winning())
                 .isTrue();
         assertThat(lot("2").status())
@@ -488,7 +490,8 @@ class WebModelInClusterTest {
                 .extracting(BidAnswer::result, BidAnswer::seq, BidAnswer::repeated)
                 .containsExactly("accepted", first.seq(), true);
         assertRefused(
-                GuestRefusal.Kind.BLOCKED, web.bid(blocked, SALE, "1", new GuestOffer(BidKind.BID, 20_00, 1), "b"));
+                GuestRefusal.Kind.BLOCKED,
+                web.bid(blocked, SALE, "1", new GuestOffer(BidKind.BID, 20_00, 1, false, ""), "b"));
     }
 
     /** The auctioneer may not have heard of the block, or may have heard that it was lifted. */
@@ -501,7 +504,8 @@ class WebModelInClusterTest {
 
         for (String key : List.of("a", "b")) {
             assertRefused(
-                    GuestRefusal.Kind.BLOCKED, web.bid(blocked, SALE, "1", new GuestOffer(BidKind.BID, 20_00, 1), key));
+                    GuestRefusal.Kind.BLOCKED,
+                    web.bid(blocked, SALE, "1", new GuestOffer(BidKind.BID, 20_00, 1, false, ""), key));
         }
         evening.bid(web, ben, "1", 10_00, "c");
 

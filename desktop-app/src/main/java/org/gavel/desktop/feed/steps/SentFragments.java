@@ -20,8 +20,8 @@ final class SentFragments {
     record Part(int number, ByteBuffer frame) {}
 
     private record Key(PeerId sender, PeerId receiver, long link, long sequence) {
-        Key(DatagramHeader header, long sequence) {
-            this(header.sender(), header.receiver(), header.link(), sequence);
+        static Key of(DatagramHeader header, long sequence) {
+            return new Key(header.sender(), header.receiver(), header.link(), sequence);
         }
     }
 
@@ -34,7 +34,7 @@ final class SentFragments {
         }
         MessageType type = typeIfFirst(bytes);
         Part previous = type == null
-                ? parts.get(new Key(header, header.sequence() - 1))
+                ? parts.get(Key.of(header, header.sequence() - 1))
                 : StepFilter.isRoutine(type)
                         ? null
                         : new Part(
@@ -42,12 +42,12 @@ final class SentFragments {
                                 ByteBuffer.allocate(DatagramCodec.intAt(bytes, DatagramHeader.BYTES + Integer.BYTES)));
         if (previous != null && previous.frame().position() == offset(bytes)) {
             previous.frame().put(bytes, PAYLOAD_AT, length - PAYLOAD_AT);
-            parts.put(new Key(header, header.sequence()), new Part(previous.number() + 1, previous.frame()));
+            parts.put(Key.of(header, header.sequence()), new Part(previous.number() + 1, previous.frame()));
         }
     }
 
     Optional<Part> find(DatagramHeader header) {
-        return Optional.ofNullable(parts.get(new Key(header, header.sequence())));
+        return Optional.ofNullable(parts.get(Key.of(header, header.sequence())));
     }
 
     /** Returns the message's type, or null unless this is its first fragment. */

@@ -24,8 +24,8 @@ public record Banner(Kind kind, String sentence, String details) {
         POWER_OFF
     }
 
-    public Banner(Kind kind, String sentence) {
-        this(kind, sentence, "");
+    public static Banner of(Kind kind, String sentence) {
+        return new Banner(kind, sentence, "");
     }
 
     public boolean isAboutQuorum() {

@@ -22,7 +22,7 @@ public final class MachineRiskBanner {
         sinceMs = sinceMs < 0 ? nowMs : sinceMs;
         return nowMs - sinceMs < LASTING_MS
                 ? Optional.empty()
-                : Optional.of(new Banner(Banner.Kind.WARNING, String.join(" ", MachineRisk.sentences(risks))));
+                : Optional.of(Banner.of(Banner.Kind.WARNING, String.join(" ", MachineRisk.sentences(risks))));
     }
 
     public void clear() {

@@ -26,11 +26,6 @@ public record Election(
     /** The leader and its replicas date one record within this time of each other. */
     private static final long COPY_LAG_MS = 2_000;
 
-    /** Creates an election of which no events or names are kept. */
-    public Election(ElectionAccount account, String sentence, List<Step> steps) {
-        this(account, sentence, steps, List.of(), Map.of());
-    }
-
     /** Returns whether the script describes this election. */
     public boolean isOf(ElectionScript script) {
         return account.group() == script.group()

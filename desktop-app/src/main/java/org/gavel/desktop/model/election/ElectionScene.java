@@ -19,12 +19,7 @@ public record ElectionScene(
     /** The link from a node to its successor in the electing group. */
     public record Leg(Uid from, Uid to) {}
 
-    public static final ElectionScene NONE = new ElectionScene("", "", Map.of());
-
-    /** Creates a scene in which nobody is suspected. */
-    public ElectionScene(String headline, String auctionId, Map<Uid, String> notes) {
-        this(headline, auctionId, notes, Uid.NOBODY, false, Set.of());
-    }
+    public static final ElectionScene NONE = new ElectionScene("", "", Map.of(), Uid.NOBODY, false, Set.of());
 
     public boolean isShown() {
         return !headline.isEmpty();

@@ -10,11 +10,6 @@ import org.gavel.protocol.monitor.EntrySummary;
  * @param summary what the entry is; null if its node has not reported that
  */
 public record LogCell(long index, String label, State state, EntrySummary summary) {
-    /** Creates a cell whose content is not known. */
-    public LogCell(long index, String label, State state) {
-        this(index, label, state, null);
-    }
-
     /** Returns the epoch in which the entry was appended, or an empty string if that is not known. */
     public String epoch() {
         return label.substring(0, Math.max(0, label.indexOf('.')));

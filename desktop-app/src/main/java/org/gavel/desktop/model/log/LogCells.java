@@ -36,8 +36,8 @@ public final class LogCells {
         List<LogCell> cells = new ArrayList<>();
         for (long index = first; index <= last; index++) {
             LogCell missing = index <= log.lastIndex() && !held.isEmpty() && index < held.keySet().stream().min(Long::compare).orElse(index)
-                ? new LogCell(index, "", LogCell.State.COMMITTED)
-                : new LogCell(index, "", old && index > log.lastIndex() ? LogCell.State.UNTOLD : LogCell.State.MISSING);
+                ? new LogCell(index, "", LogCell.State.COMMITTED, null)
+                : new LogCell(index, "", old && index > log.lastIndex() ? LogCell.State.UNTOLD : LogCell.State.MISSING, null);
             cells.add(held.getOrDefault(index, missing));
         }
         return cells;

@@ -13,6 +13,7 @@ import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.Market;
+import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.feed.ReadOnlyFeed;
 import org.gavel.desktop.model.RingOrder;
@@ -54,7 +55,7 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
     /** Read once from its beginning to its end, so that they are known before it is played, wherever somebody jumps. */
     private static List<Election> elections(List<Moment> moments) {
         ElectionHistory book = new ElectionHistory();
-        book.learnNames(moments.stream().filter(moment -> moment.status() != null).map(moment -> new NodeReport(moment.status(), moment.atMs(), 0, "")).toList(), Market.NONE);
+        book.learnNames(moments.stream().filter(moment -> moment.status() != null).map(moment -> new NodeReport(moment.status(), moment.atMs(), 0, "", NodePower.ON)).toList(), Market.NONE);
         book.addPastEvents(moments.stream().map(Moment::event).filter(Objects::nonNull).toList(), 0);
         return book.until(Long.MAX_VALUE);
     }

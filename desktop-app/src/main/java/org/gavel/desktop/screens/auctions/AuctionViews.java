@@ -43,7 +43,7 @@ final class AuctionViews {
                         entry.description(),
                         photo,
                         true),
-                new ItemView.Price(caption, row.price(), row.bids(), buyNow, ""),
+                new ItemView.Price(caption, row.price(), row.bids(), buyNow, "", false),
                 clock(row),
                 badge(row),
                 status(row),
@@ -57,7 +57,7 @@ final class AuctionViews {
                 auctionId,
                 new ItemView.About("Replay", auctionId, "", Photo.NONE, false),
                 ItemView.Price.UNKNOWN,
-                new ItemView.Clock(ItemView.Section.OPEN, -1, false),
+                ItemView.Clock.of(ItemView.Section.OPEN, -1, false),
                 Badge.NONE,
                 "A replay shows nodes, not prices.",
                 new ItemView.Listing(Mine.NOTHING, false, "", "", "open", ""));
@@ -77,11 +77,11 @@ final class AuctionViews {
 
     private static ItemView.Clock clock(AuctionRow row) {
         if (row.state() == AuctionRow.State.PREPARED) {
-            return new ItemView.Clock(ItemView.Section.UPCOMING, -1, false);
+            return ItemView.Clock.of(ItemView.Section.UPCOMING, -1, false);
         }
         return row.isOver()
                 ? ItemView.Clock.ENDED
-                : new ItemView.Clock(ItemView.Section.OPEN, row.leftMs(), row.paused());
+                : ItemView.Clock.of(ItemView.Section.OPEN, row.leftMs(), row.paused());
     }
 
     private static Badge badge(AuctionRow row) {
@@ -161,7 +161,8 @@ final class AuctionViews {
                 closedWhy(entry, readOnly, view),
                 delayed ? delayMessage(entry, view) : "",
                 row.money(),
-                options(row, entry.sale()));
+                options(row, entry.sale()),
+                0);
     }
 
     private static BidStanding.Options options(AuctionRow row, SaleModel sale) {

@@ -211,7 +211,7 @@ final class StartController {
             return;
         }
         sampleStarting = true;
-        send(new StartRequest(item.get().id(), SAMPLE_MS, null, null, null, true), (started, failure) -> {
+        send(new StartRequest(item.get().id(), SAMPLE_MS, null, null, null, true, null), (started, failure) -> {
             sampleStarting = false;
             if (failure == null) {
                 onOpen.accept(started.auctionId());

@@ -298,7 +298,7 @@ public final class BidFormModel {
             }
             return Optional.empty();
         }
-        return propose(new Offer(kind, amount().orElseThrow()));
+        return propose(new Offer(kind, amount().orElseThrow(), 0));
     }
 
     /** Asks for confirmation of a purchase at the buy-now price. */
@@ -558,7 +558,7 @@ public final class BidFormModel {
         if (isCounting()) {
             return new Offer(BidKind.BUY_NOW, standing.priceCents(), count).action(standing.money()) + "…";
         }
-        return amount().map(cents -> new Offer(kind, cents).action(standing.money()))
+        return amount().map(cents -> new Offer(kind, cents, 0).action(standing.money()))
                 .orElse("Bid");
     }
 

@@ -34,20 +34,6 @@ public record BidStanding(
     /** Says that the app cannot tell what the auction does. */
     public static final String OUT_OF_REACH = outOfReach("the auction");
 
-    /** Creates the state of an auction without a buyer's premium. */
-    public BidStanding(
-            long priceCents,
-            long minimumCents,
-            long incrementCents,
-            boolean leads,
-            boolean belowReserve,
-            String closedWhy,
-            String waiting,
-            MoneyFormat money,
-            Options options) {
-        this(priceCents, minimumCents, incrementCents, leads, belowReserve, closedWhy, waiting, money, options, 0);
-    }
-
     /**
      * The ways to bid besides a plain bid.
      *
@@ -69,7 +55,7 @@ public record BidStanding(
 
     /** Returns a state in which nobody can bid, for this reason. */
     public static BidStanding closed(String why) {
-        return new BidStanding(-1, -1, 100, false, false, why, "", MoneyFormat.PLAIN, Options.NONE);
+        return new BidStanding(-1, -1, 100, false, false, why, "", MoneyFormat.PLAIN, Options.NONE, 0);
     }
 
     long premiumCents(long cents) {

@@ -45,13 +45,8 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
      * @param stock how many are sold and left at a fixed price, or empty if the item takes bids
      */
     public record Price(String caption, String amount, long bids, String buyNow, String stock, boolean isCountPartial) {
-        /** Creates a price whose count of bids is exact. */
-        public Price(String caption, String amount, long bids, String buyNow, String stock) {
-            this(caption, amount, bids, buyNow, stock, false);
-        }
-
         /** Stands for a price of which nothing is known, not even whether there are bids. */
-        public static final Price UNKNOWN = new Price("", "", -1, "", "");
+        public static final Price UNKNOWN = new Price("", "", -1, "", "", false);
 
         /** Returns the caption of a price that bids have set, or will set. */
         public static String captionOf(long bids, boolean over, boolean belowReserve) {
@@ -80,12 +75,12 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
      * @param unknown whether the app cannot tell if the clock runs
      */
     public record Clock(Section section, long leftMs, boolean stopped, boolean unknown) {
-        public static final Clock ENDED = new Clock(Section.ENDED, -1, false);
+        public static final Clock ENDED = Clock.of(Section.ENDED, -1, false);
         private static final Clock UNKNOWN = new Clock(Section.OPEN, -1, false, true);
 
         /** Creates a clock whose state is known. */
-        public Clock(Section section, long leftMs, boolean stopped) {
-            this(section, leftMs, stopped, false);
+        public static Clock of(Section section, long leftMs, boolean stopped) {
+            return new Clock(section, leftMs, stopped, false);
         }
 
         /** Keeps whole seconds only, so that a view changes once a second. */

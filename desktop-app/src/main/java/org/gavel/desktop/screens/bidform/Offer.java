@@ -9,10 +9,6 @@ import org.gavel.protocol.auction.BidKind;
  * @param count how many are bought at a fixed price, or 0 if the item takes bids
  */
 public record Offer(BidKind kind, long cents, int count) {
-    public Offer(BidKind kind, long cents) {
-        this(kind, cents, 0);
-    }
-
     /** Returns a phrase such as "maximum of €50". */
     public String phrase(MoneyFormat money) {
         String noun =

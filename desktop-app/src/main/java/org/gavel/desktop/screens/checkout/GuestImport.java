@@ -52,8 +52,8 @@ final class GuestImport {
      */
     record Preview(
             Reading reading, List<Change> entries, List<GuestList.Guest> withContacts, String text, Preview numbered) {
-        Preview(Reading reading, String text) {
-            this(reading, List.of(), List.of(), text, null);
+        static Preview empty(Reading reading, String text) {
+            return new Preview(reading, List.of(), List.of(), text, null);
         }
 
         boolean isEmpty() {
@@ -95,7 +95,7 @@ final class GuestImport {
         try {
             return preview(LotsFile.readGuests(file, hints.with(Advice.MENUS)), ledger, known);
         } catch (LotsFileException e) {
-            return new Preview(e.reading(), e.isQuestion() ? e.question() + ". Choose below." : e.getMessage());
+            return Preview.empty(e.reading(), e.isQuestion() ? e.question() + ". Choose below." : e.getMessage());
         }
     }
 
@@ -111,7 +111,7 @@ final class GuestImport {
             return new Preview(
                     list.reading(), entries, contacts, list.guests().isEmpty() ? NO_PADDLES : text, numbered);
         } catch (LedgerException | RefusedException e) {
-            return new Preview(list.reading(), LedgerModel.sentence(e.getMessage()));
+            return Preview.empty(list.reading(), LedgerModel.sentence(e.getMessage()));
         }
     }
 
@@ -119,7 +119,7 @@ final class GuestImport {
         try {
             return preview(list.numbered(ledger, known), ledger, known);
         } catch (IllegalArgumentException e) {
-            return new Preview(list.reading(), LedgerModel.sentence(e));
+            return Preview.empty(list.reading(), LedgerModel.sentence(e));
         }
     }
 
@@ -164,7 +164,7 @@ final class GuestImport {
             boolean sameTable = sameSheet && Objects.equals(encoding.getValue(), shown);
             open(
                     file,
-                    new LotsFile.Hints(
+                    LotsFile.Hints.of(
                             sheet.getValue(),
                             sameTable ? chosen : encoding.getValue(),
                             (char) 0,

@@ -157,7 +157,8 @@ record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) 
                         .map(cell -> cell.label() + (cell.index() <= log.commitIndex() ? "+" : "-"))
                         .toList(),
                 log.notice(),
-                entries.stream().map(LogCell::summary).toList());
+                entries.stream().map(LogCell::summary).toList(),
+                null);
     }
 
     private static Stream<LogCell> cells(LogStatus log) {

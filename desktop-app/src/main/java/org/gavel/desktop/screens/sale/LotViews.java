@@ -56,7 +56,7 @@ public final class LotViews {
         MoneyFormat money = sale.money();
         if (lot.hasFixedPrice()) {
             String stock = lot.fixedPrice().describe();
-            return new ItemView.Price("Fixed price", money.format(lot.priceCents()), 0, "", stock);
+            return new ItemView.Price("Fixed price", money.format(lot.priceCents()), 0, "", stock, false);
         }
         Optional<Long> corrected = sale.correction(lot)
                 .filter(ResultRow::isSold)
@@ -95,10 +95,10 @@ public final class LotViews {
 
     private static ItemView.Clock clock(SaleModel sale, LotRow row, long nowMs) {
         if (row.lot().isOpen()) {
-            return new ItemView.Clock(ItemView.Section.OPEN, sale.leftMs(row.lot(), nowMs), sale.isClockStopped());
+            return ItemView.Clock.of(ItemView.Section.OPEN, sale.leftMs(row.lot(), nowMs), sale.isClockStopped());
         }
         return isWaiting(row.lot()) && !sale.isOver()
-                ? new ItemView.Clock(ItemView.Section.UPCOMING, -1, false)
+                ? ItemView.Clock.of(ItemView.Section.UPCOMING, -1, false)
                 : ItemView.Clock.ENDED;
     }
 

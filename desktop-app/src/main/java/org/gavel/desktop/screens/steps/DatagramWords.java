@@ -60,8 +60,8 @@ record DatagramWords(PausedInstant instant, Function<String, MoneyFormat> moneyO
 
     /** @param isTechnical whether it is shown only on request */
     record Field(String label, String value, boolean isTechnical) {
-        Field(String label, String value) {
-            this(label, value, false);
+        static Field of(String label, String value) {
+            return new Field(label, value, false);
         }
     }
 
@@ -125,7 +125,7 @@ record DatagramWords(PausedInstant instant, Function<String, MoneyFormat> moneyO
             if (envelope == main) {
                 fields.addAll(0, own);
             } else {
-                fields.add(new Field("Also carries", name(envelope.message())));
+                fields.add(Field.of("Also carries", name(envelope.message())));
                 fields.addAll(own);
             }
         }
@@ -133,11 +133,10 @@ record DatagramWords(PausedInstant instant, Function<String, MoneyFormat> moneyO
             fields.add(new Field(
                     "Number on its link", Long.toString(datagram.header().sequence()), true));
         } else if (main == null) {
-            fields.add(
-                    new Field("Arrived up to", Long.toString(datagram.header().acked())));
+            fields.add(Field.of("Arrived up to", Long.toString(datagram.header().acked())));
         }
         if (datagram.header().logicalTime() > 0) {
-            fields.add(new Field("Logical time", Long.toString(datagram.header().logicalTime())));
+            fields.add(Field.of("Logical time", Long.toString(datagram.header().logicalTime())));
         }
         return fields;
     }
@@ -146,7 +145,7 @@ record DatagramWords(PausedInstant instant, Function<String, MoneyFormat> moneyO
         List<Field> fields = new ArrayList<>(contents(envelope));
         boolean decoded = !fields.isEmpty();
         if (envelope.group() != Links.NODE_GROUP && envelope.group() != Links.LINK_GROUP) {
-            fields.add(new Field("Group", group(envelope.group())));
+            fields.add(Field.of("Group", group(envelope.group())));
         }
         for (RecordComponent component : envelope.message().getClass().getRecordComponents()) {
             if (!decoded || component.getType() != byte[].class) {
@@ -217,11 +216,11 @@ record DatagramWords(PausedInstant instant, Function<String, MoneyFormat> moneyO
 
     private List<Field> contents(Envelope envelope) {
         if (envelope.message() instanceof Message.Submit submit) {
-            return List.of(new Field("Command", command(envelope.group(), submit.client(), submit.bytes())));
+            return List.of(Field.of("Command", command(envelope.group(), submit.client(), submit.bytes())));
         }
         try {
             return entries(envelope.message()).stream()
-                    .map(entry -> new Field(
+                    .map(entry -> Field.of(
                             "Entry " + entry.index(),
                             switch (entry.kind()) {
                                 case EMPTY -> "A no-op of epoch " + entry.epoch();

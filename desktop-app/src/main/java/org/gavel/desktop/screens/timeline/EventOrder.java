@@ -36,7 +36,7 @@ final class EventOrder {
         for (TraceEvent event : events) {
             for (TraceEvent end : ClientEnds.with(event)) {
                 String client = end.node().equals(event.node()) ? "" : event.peerName();
-                unsorted.computeIfAbsent(end, key -> new TimelineEntry(++lastNumber, end, client));
+                unsorted.computeIfAbsent(end, key -> TimelineEntry.of(++lastNumber, end, client));
             }
         }
         append(unsorted);

@@ -19,8 +19,8 @@ record TimelineEntry(long number, long atMs, TraceEvent event, String client, El
     /** The protocol of entries that the app concludes, such as crashes. No node traces them. */
     static final String CONCLUDED = "node";
 
-    TimelineEntry(long number, TraceEvent event, String client) {
-        this(number, event.atMs(), event, client, null);
+    static TimelineEntry of(long number, TraceEvent event, String client) {
+        return new TimelineEntry(number, event.atMs(), event, client, null);
     }
 
     /** Creates the summary of an election. */
@@ -40,12 +40,12 @@ record TimelineEntry(long number, long atMs, TraceEvent event, String client, El
     /** Creates an entry that the app concludes about a node. */
     static TimelineEntry concluded(long atMs, Uid node, TraceKind kind, String sentence) {
         TraceEvent event = new TraceEvent(atMs, node, CONCLUDED, kind.word(), Links.NODE_GROUP, node, sentence);
-        return new TimelineEntry(numberOf(event), event, "");
+        return TimelineEntry.of(numberOf(event), event, "");
     }
 
     /** Creates an entry for an end of a message that only an election's list has. */
     static TimelineEntry listed(TraceEvent event) {
-        return new TimelineEntry(numberOf(event), event, "");
+        return TimelineEntry.of(numberOf(event), event, "");
     }
 
     /** Derived entries are created again and again, so their negative number follows from their content. */

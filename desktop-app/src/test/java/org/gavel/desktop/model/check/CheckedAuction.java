@@ -66,7 +66,7 @@ public final class CheckedAuction implements Supplier<List<String>>, AutoCloseab
         feed.stage(world -> world.startNodes(6));
         until(() -> view.alive() == 6 && view.leaders().agreed());
         pass(5_000);
-        auctionId = await(feed.house().start(new StartRequest("lamp", durationMs, null, null, null, true)))
+        auctionId = await(feed.house().start(new StartRequest("lamp", durationMs, null, null, null, true, null)))
                 .auctionId();
         until(() -> auctioneer().isPresent());
     }

@@ -71,7 +71,8 @@ class AppCurrenciesTest {
     private static boolean bidFormTakes(String currency, String amount) {
         BidFormModel form = new BidFormModel();
         Options options = new Options(true, null, null, false, 0, 0);
-        form.market(new BidStanding(20_00, 21_00, 1_00, false, false, "", "", new MoneyFormat(currency), options), 0);
+        form.market(
+                new BidStanding(20_00, 21_00, 1_00, false, false, "", "", new MoneyFormat(currency), options, 0), 0);
         form.type(amount);
         return form.submit().isPresent();
     }

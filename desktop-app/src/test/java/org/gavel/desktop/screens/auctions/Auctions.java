@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.auctions;
 
 import java.util.List;
 import org.gavel.desktop.feed.Market;
+import org.gavel.desktop.model.Accounts;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionInfo;
@@ -33,7 +34,7 @@ final class Auctions {
 
     static ClusterView view(long nowMs, Market market) {
         ClusterView none = ClusterView.EMPTY;
-        return new ClusterView(nowMs, ClusterView.Connection.HEARD, List.of(), List.of(), none.leaders(), "1.1", 0, List.of(), List.of(), List.of(), none.elections(), null, "", 0, 0, 0, market, none.power());
+        return new ClusterView(nowMs, ClusterView.Connection.HEARD, List.of(), List.of(), none.leaders(), "1.1", 0, List.of(), List.of(), List.of(), none.elections(), null, "", 0, 0, 0, market, none.power(), Accounts.of(List.of(), none.power(), market));
     }
 
     static AuctionEvent event(String auctionId, long seq, long timeMs, String json) {

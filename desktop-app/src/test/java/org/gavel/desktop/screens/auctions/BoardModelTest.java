@@ -74,7 +74,7 @@ class BoardModelTest {
     @Test
     void shouldSayWhichMachinesAnAuctionWaitsForAndStopItsClock() {
         AuctionInfo still = new AuctionInfo("lamp-1", 2, "lamp", "Banker's lamp", "electing", null, List.of(), 7_000, "noa", 1, 60_000, "lamp-1 stands still: 1 of 3 copies here; birch and coral are missing",
-            new AuctionInfo.Copies(1, 3, List.of("birch", "coral")));
+            new AuctionInfo.Copies(1, 3, List.of("birch", "coral"), false, null));
         model.tick(Auctions.view(5_000, Auctions.market(1_000, still)));
         assertThat(row().state().word()).isEqualTo("no quorum");
         assertThat(row().leftMs()).isEqualTo(60_000);

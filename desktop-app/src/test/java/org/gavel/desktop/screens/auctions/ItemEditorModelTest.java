@@ -52,7 +52,8 @@ class ItemEditorModelTest {
         assertThat(model.validate()).isEmpty();
         model.save(house);
 
-        assertThat(house.additions.get(0).item()).isEqualTo(new NewItem(null, "Oak table", null, 1_250, 100, 125_000L));
+        assertThat(house.additions.get(0).item())
+                .isEqualTo(new NewItem(null, "Oak table", null, 1_250, 100, 125_000L, null, null));
     }
 
     @Test
@@ -100,6 +101,7 @@ class ItemEditorModelTest {
         editor.type(Field.RESERVE, "");
 
         assertThat(editor.save(house)).isCompletedWithValue(new ItemInfo("vase", "Vase", null, 125_000, 500, null));
-        assertThat(house.edits).containsEntry("vase", new ItemEdit(null, "", null, 500L, null, true));
+        assertThat(house.edits)
+                .containsEntry("vase", new ItemEdit(null, "", null, 500L, null, true, null, false, null));
     }
 }

@@ -28,7 +28,7 @@ class PausedAuctionTest extends AuctionsWindow {
                 2,
                 60_000,
                 SENTENCE,
-                new AuctionInfo.Copies(1, 3, List.of("birch", "coral")));
+                new AuctionInfo.Copies(1, 3, List.of("birch", "coral"), false, null));
     }
 
     @Test

@@ -46,7 +46,7 @@ final class ScriptedAuction implements AuctionListener {
         } else if (event.type().equals("left")) {
             bidders.remove(outcome.by());
         } else if (accepted && !outcome.by().isEmpty()) {
-            bidders.put(outcome.by(), new BidderInfo(0, outcome.by(), outcome.name(), outcome.isBid() ? 1 : 0));
+            bidders.put(outcome.by(), new BidderInfo(0, outcome.by(), outcome.name(), outcome.isBid() ? 1 : 0, null));
         }
         boolean closed = event.type().equals("closed");
         standing = closed || event.type().equals("joined") && standing == null || outcome.priceCents() != Outcome.ABSENT
@@ -75,7 +75,8 @@ final class ScriptedAuction implements AuctionListener {
                             0,
                             id,
                             bidder.get("name").getAsString(),
-                            bidder.get("bids").getAsLong()));
+                            bidder.get("bids").getAsLong(),
+                            null));
         }
     }
 

@@ -47,7 +47,7 @@ class SimulatedMaximumTest {
             return CompletableFuture.completedFuture(null);
         });
         String item = VirtualTime.answer(
-                        feed.house().addItem(new NewItem(null, "Oak table", null, 10_00, 1_00, 80_00L, 90_00L)))
+                        feed.house().addItem(new NewItem(null, "Oak table", null, 10_00, 1_00, 80_00L, 90_00L, null)))
                 .id();
         String id = ask(world -> world.newClient("seller").client().start(StartRequest.of(item, 600_000)))
                 .auctionId();

@@ -39,7 +39,8 @@ class StartFormTest extends AuctionsWindow {
                 () -> window.find(Ids.Auctions.START_BUTTON, Button.class).requestFocus());
         robot.type(KeyCode.SPACE);
         TestWindow.await("the request", () -> house.starts.size() == 1);
-        assertThat(house.starts.get(0).request()).isEqualTo(new StartRequest("lamp", 90_000, null, null, null, true));
+        assertThat(house.starts.get(0).request())
+                .isEqualTo(new StartRequest("lamp", 90_000, null, null, null, true, null));
 
         house.starts
                 .get(0)

@@ -81,10 +81,10 @@ class StartModelTest {
     void shouldAskForWhatWasTypedAndLeaveTheRestToTheCatalogue() {
         form.duration("2m");
         form.reserve("80");
-        assertThat(form.request()).isEqualTo(new StartRequest("lamp", 120_000, null, null, 8_000L, true));
+        assertThat(form.request()).isEqualTo(new StartRequest("lamp", 120_000, null, null, 8_000L, true, null));
         form.mine(true);
         form.startPrice("50.5");
-        assertThat(form.request()).isEqualTo(new StartRequest("lamp", 120_000, null, 5_050L, 8_000L, false));
+        assertThat(form.request()).isEqualTo(new StartRequest("lamp", 120_000, null, 5_050L, 8_000L, false, null));
     }
 
     @Test

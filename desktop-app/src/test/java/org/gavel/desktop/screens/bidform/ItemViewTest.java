@@ -10,8 +10,8 @@ class ItemViewTest {
         ItemView sale = new ItemView(
                 "evening-1",
                 new ItemView.About("Sale", "An evening", "", Photo.NONE, false),
-                new ItemView.Price("", "€20 total", 1, "", ""),
-                new ItemView.Clock(ItemView.Section.OPEN, -1, false),
+                new ItemView.Price("", "€20 total", 1, "", "", false),
+                ItemView.Clock.of(ItemView.Section.OPEN, -1, false),
                 Badge.OUTBID,
                 "Open the sale to see its lots.",
                 new ItemView.Listing(Mine.OUTBID, false, "", "", "open", ""));

@@ -24,7 +24,7 @@ class MaximumAndBuyNowTest {
 
     private void market(long priceCents, boolean leads, Long maximumCents, Long buyNowCents) {
         Options options = new Options(true, maximumCents, buyNowCents, false, 0, 0);
-        form.market(new BidStanding(priceCents, priceCents + 1_00, 1_00, leads, false, "", "", EUROS, options), 0);
+        form.market(new BidStanding(priceCents, priceCents + 1_00, 1_00, leads, false, "", "", EUROS, options, 0), 0);
     }
 
     /** Shows a lot at a fixed price of €10. */
@@ -34,7 +34,7 @@ class MaximumAndBuyNowTest {
 
     private void stock(int left, int bought) {
         Options options = new Options(false, null, left == 0 ? null : 10_00L, false, Math.max(1, left), bought);
-        form.market(new BidStanding(10_00, -1, 1_00, false, false, "", "", EUROS, options), 0);
+        form.market(new BidStanding(10_00, -1, 1_00, false, false, "", "", EUROS, options, 0), 0);
     }
 
     private void answer(String leader) {
@@ -65,7 +65,7 @@ class MaximumAndBuyNowTest {
         form.type("50");
         assertThat(form.buttonText()).isEqualTo("Bid up to €50");
 
-        assertThat(form.submit()).contains(new Offer(BidKind.MAXIMUM, 50_00));
+        assertThat(form.submit()).contains(new Offer(BidKind.MAXIMUM, 50_00, 0));
         answer("me");
         market(21_00, true, 50_00L, null);
 
@@ -86,7 +86,7 @@ class MaximumAndBuyNowTest {
         form.step(-1);
         assertThat(form.canStep(-1)).isFalse();
 
-        assertThat(form.submit()).contains(new Offer(BidKind.MAXIMUM, 20_00));
+        assertThat(form.submit()).contains(new Offer(BidKind.MAXIMUM, 20_00, 0));
     }
 
     @Test
@@ -116,7 +116,7 @@ class MaximumAndBuyNowTest {
         form.buyNow();
 
         assertThat(form.confirmText()).isEqualTo("Yes, buy now for €90");
-        assertThat(form.answerQuestion(true)).contains(new Offer(BidKind.BUY_NOW, 90_00));
+        assertThat(form.answerQuestion(true)).contains(new Offer(BidKind.BUY_NOW, 90_00, 0));
         assertThat(form.canBuyNow()).isFalse();
     }
 
@@ -145,18 +145,18 @@ class MaximumAndBuyNowTest {
 
     @Test
     void shouldOfferNoMaximumInALiveSale() {
-        form.market(new BidStanding(20_00, 21_00, 1_00, false, false, "", "", EUROS, Options.NONE), 0);
+        form.market(new BidStanding(20_00, 21_00, 1_00, false, false, "", "", EUROS, Options.NONE, 0), 0);
 
         form.useMaximum(true);
 
-        assertThat(form.submit()).contains(new Offer(BidKind.BID, 21_00));
+        assertThat(form.submit()).contains(new Offer(BidKind.BID, 21_00, 0));
     }
 
     @Test
     void shouldSayThatAClerkMaySellAtAMaximumBelowTheReserve() {
         form.market(
                 new BidStanding(
-                        20_00, 21_00, 1_00, false, false, "", "", EUROS, new Options(true, null, null, true, 0, 0)),
+                        20_00, 21_00, 1_00, false, false, "", "", EUROS, new Options(true, null, null, true, 0, 0), 0),
                 0);
         form.useMaximum(true);
 
@@ -209,7 +209,7 @@ class MaximumAndBuyNowTest {
         assertThat(form.message()).endsWith("look at the buyers before you repeat it.");
 
         Options options = form.standing().options();
-        form.market(new BidStanding(10_00, -1, 1_00, false, false, "The sale is paused.", "", EUROS, options), 0);
+        form.market(new BidStanding(10_00, -1, 1_00, false, false, "The sale is paused.", "", EUROS, options, 0), 0);
         stock(3);
 
         assertThat(form.message()).as("after a pause").endsWith("look at the buyers before you repeat it.");

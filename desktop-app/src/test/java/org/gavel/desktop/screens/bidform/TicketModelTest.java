@@ -25,15 +25,15 @@ class TicketModelTest {
 
     /** At this price, with increments of 5.00. */
     private void market(long priceCents, boolean leads) {
-        ticket.market(new BidStanding(priceCents, priceCents + 500, 500, leads, false, "", "", MoneyFormat.PLAIN, BidStanding.Options.NONE), nowMs);
+        ticket.market(new BidStanding(priceCents, priceCents + 500, 500, leads, false, "", "", MoneyFormat.PLAIN, BidStanding.Options.NONE, 0), nowMs);
     }
 
     private void waiting(String words) {
-        ticket.market(new BidStanding(12_000, 12_500, 500, false, false, "", words, MoneyFormat.PLAIN, BidStanding.Options.NONE), nowMs);
+        ticket.market(new BidStanding(12_000, 12_500, 500, false, false, "", words, MoneyFormat.PLAIN, BidStanding.Options.NONE, 0), nowMs);
     }
 
     private void closed(String why) {
-        ticket.market(new BidStanding(14_000, -1, 500, false, false, why, "", MoneyFormat.PLAIN, BidStanding.Options.NONE), nowMs);
+        ticket.market(new BidStanding(14_000, -1, 500, false, false, why, "", MoneyFormat.PLAIN, BidStanding.Options.NONE, 0), nowMs);
     }
 
     private static BidResult result(long seq, String outcome) {
@@ -111,7 +111,7 @@ class TicketModelTest {
     void shouldReadAnAmountAsPeopleWriteIt(String text) {
         ticket.type(text);
         assertThat(ticket.buttonText()).isEqualTo("Bid 125.50");
-        assertThat(ticket.submit()).contains(new Offer(BidKind.BID, 12_550));
+        assertThat(ticket.submit()).contains(new Offer(BidKind.BID, 12_550, 0));
     }
 
     @Test
@@ -126,7 +126,7 @@ class TicketModelTest {
     @Test
     void shouldBeLockedUntilAnsweredAndSendOnce() {
         ticket.type("125");
-        assertThat(ticket.submit()).contains(new Offer(BidKind.BID, 12_500));
+        assertThat(ticket.submit()).contains(new Offer(BidKind.BID, 12_500, 0));
         assertThat(ticket.submit()).isEmpty();
         ticket.type("999");
         assertThat(ticket.text()).isEqualTo("125");
@@ -200,14 +200,14 @@ class TicketModelTest {
 
         nowMs += BidFormModel.READ_MS;
         market(30_000, false);
-        assertThat(ticket.submit()).contains(new Offer(BidKind.BID, 30_500));
+        assertThat(ticket.submit()).contains(new Offer(BidKind.BID, 30_500, 0));
     }
 
     @Test
     void shouldNotBidTheNextAmountOnTheSecondHalfOfADoubleClick() {
         ticket.submit();
         ticket.answered(accepted(41, 12_500));
-        ticket.market(new BidStanding(12_500, 13_000, 500, true, true, "", "", MoneyFormat.PLAIN, BidStanding.Options.NONE), nowMs);
+        ticket.market(new BidStanding(12_500, 13_000, 500, true, true, "", "", MoneyFormat.PLAIN, BidStanding.Options.NONE, 0), nowMs);
 
         assertThat(ticket.submit()).isEmpty();
         assertThat(ticket.message()).endsWith("was accepted.");
@@ -224,7 +224,7 @@ class TicketModelTest {
         assertThat(ticket.phase()).isEqualTo(Phase.EDITING);
         assertThat(ticket.text()).isEqualTo("130");
         ticket.submit();
-        assertThat(ticket.answerQuestion(true)).contains(new Offer(BidKind.BID, 13_000));
+        assertThat(ticket.answerQuestion(true)).contains(new Offer(BidKind.BID, 13_000, 0));
         assertThat(ticket.isLocked()).isTrue();
         assertThat(ticket.answerQuestion(true)).as("the second half of a double click").isEmpty();
     }
@@ -236,7 +236,7 @@ class TicketModelTest {
         assertThat(ticket.question().question()).contains("99,999,999.00");
         ticket.type("125");
         assertThat(ticket.question()).as("it was a slip").isNull();
-        assertThat(ticket.submit()).contains(new Offer(BidKind.BID, 12_500));
+        assertThat(ticket.submit()).contains(new Offer(BidKind.BID, 12_500, 0));
     }
 
     @Test
@@ -267,11 +267,11 @@ class TicketModelTest {
         ticket.type("125");
         ticket.submit();
         ticket.answered(accepted(41, 12_500));
-        ticket.market(new BidStanding(12_500, 13_000, 500, true, true, "", "", MoneyFormat.PLAIN, BidStanding.Options.NONE), nowMs);
+        ticket.market(new BidStanding(12_500, 13_000, 500, true, true, "", "", MoneyFormat.PLAIN, BidStanding.Options.NONE, 0), nowMs);
         assertThat(ticket.message()).isEqualTo("Your bid of 125.00 was accepted.");
         assertThat(ticket.isGood()).isFalse();
         ticket.type("140");
-        assertThat(ticket.submit()).as("to raise it is no slip").contains(new Offer(BidKind.BID, 14_000));
+        assertThat(ticket.submit()).as("to raise it is no slip").contains(new Offer(BidKind.BID, 14_000, 0));
     }
 
     @Test

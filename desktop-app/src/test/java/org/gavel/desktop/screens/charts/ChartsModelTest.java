@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.Market;
+import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.testing.Statuses;
@@ -30,8 +31,8 @@ class ChartsModelTest {
             NodeStatus.LinkReport link = new NodeStatus.LinkReport(20, 15, 0, 3, 0, 0, 4, roundTripsMicros.length == 0 ? 210 : roundTripsMicros[i]);
             NodeStatus told = new NodeStatus(s.uid(), s.name(), s.address(), s.incarnation(), s.phase(), s.role(), s.auctionId(), s.view(), s.epoch(), s.inm(),
                 s.caretaker(), s.successor(), s.predecessor(), s.suspicions(), s.election(), s.ringLog(), s.auction(), s.lastHeardMs(), s.datagramsSent(),
-                s.datagramsResent(), s.sentAtMs(), new NodeStatus.Details(d.allowFaults(), d.heartbeatMs(), d.elections(), link, d.ringLog(), d.auctionLog(), d.participants(), d.suspicionWhys()));
-            reports.add(new NodeReport(told, heard ? nowMs : 100_000, heard ? 0 : 100_001, heard ? "" : "its process has ended"));
+                s.datagramsResent(), s.sentAtMs(), new NodeStatus.Details(d.allowFaults(), d.heartbeatMs(), d.elections(), link, d.ringLog(), d.auctionLog(), d.participants(), d.suspicionWhys(), null, null, null, null, 0));
+            reports.add(new NodeReport(told, heard ? nowMs : 100_000, heard ? 0 : 100_001, heard ? "" : "its process has ended", NodePower.ON));
         }
         charts.tick(cluster.absorb(new FeedFrame(nowMs, false, reports, List.of(), List.of(), 0, 0, 0, market, "")));
     }

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.charts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.election.Election;
@@ -53,7 +54,7 @@ class MarkersTest {
                 null,
                 null,
                 HigherIds.NONE);
-        return ChartedFailover.of(new Election(account, "summary", List.of()), view);
+        return ChartedFailover.of(new Election(account, "summary", List.of(), List.of(), Map.of()), view);
     }
 
     private static TraceEvent committed(long atMs, Entry.Bid bid) {
@@ -112,9 +113,9 @@ class MarkersTest {
     void shouldStartAReplayAfterALongWaitForNodes() {
         ElectionAccount account =
                 failover(Cause.ENDED, 10_000, 23_000).election().account();
-        assertThat(new Election(account, "", List.of(tokensAt(22_000))).fromMs())
+        assertThat(new Election(account, "", List.of(tokensAt(22_000)), List.of(), Map.of()).fromMs())
                 .isEqualTo(20_500);
-        assertThat(new Election(account, "", List.of(tokensAt(11_000))).fromMs())
+        assertThat(new Election(account, "", List.of(tokensAt(11_000)), List.of(), Map.of()).fromMs())
                 .isEqualTo(8_500);
     }
 

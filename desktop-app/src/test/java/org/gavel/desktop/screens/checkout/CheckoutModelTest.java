@@ -234,7 +234,7 @@ class CheckoutModelTest {
     @Test
     void shouldImportAGuestList(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("guests.csv"), "Name,Paddle\nAda,30\nTove,31\n");
-        LotsFile.Hints hints = new LotsFile.Hints(null, null, (char) 0, Map.of());
+        LotsFile.Hints hints = LotsFile.Hints.of(null, null, (char) 0, Map.of());
         GuestImport.Preview preview = GuestImport.read(file, hints, source.ledger(), GuestContacts.NONE);
         assertThat(preview.text()).startsWith("2 guests: Ada (30), Tove (31)");
         model.recordAll(preview.entries(), "");

@@ -96,7 +96,8 @@ class ActivityModelTest {
     }
 
     private static NodeStatus auctioneer(int node, long epoch) {
-        NodeStatus.LogStatus log = new NodeStatus.LogStatus("leader", epoch, 1, 1, List.of(epoch + ".1+"), "");
+        NodeStatus.LogStatus log =
+                new NodeStatus.LogStatus("leader", epoch, 1, 1, List.of(epoch + ".1+"), "", null, null);
         return Statuses.of(node, RING, "active", "lamp-1", log);
     }
 
@@ -165,7 +166,7 @@ class ActivityModelTest {
                 null,
                 null,
                 HigherIds.NONE);
-        return ActivityModel.leader(new Election(account, "", List.of()), view, Map.of())
+        return ActivityModel.leader(new Election(account, "", List.of(), List.of(), Map.of()), view, Map.of())
                 .detail();
     }
 }

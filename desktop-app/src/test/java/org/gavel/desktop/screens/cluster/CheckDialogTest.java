@@ -40,7 +40,7 @@ class CheckDialogTest {
                         && view.market().status().nodes().size() == 4;
             });
             AuctionHouse house = live.feed().house();
-            String auctionId = house.start(new StartRequest("lamp", 600_000, null, null, null, true))
+            String auctionId = house.start(new StartRequest("lamp", 600_000, null, null, null, true, null))
                     .join()
                     .auctionId();
             assertThat(house.bid(auctionId, 9_000, null).join().accepted()).isTrue();

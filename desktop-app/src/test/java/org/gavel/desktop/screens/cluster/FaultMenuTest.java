@@ -138,7 +138,7 @@ class FaultMenuTest {
         try (LiveWindow live = LiveWindow.open(0);
                 NodeProcesses machine = new NodeProcesses(JvmLauncher.current())) {
             window = live.window();
-            machine.start(new NodeLaunch(
+            machine.start(NodeLaunch.onLoopback(
                     live.settings().cluster(),
                     live.settings().port(),
                     null,

@@ -95,7 +95,7 @@ class LogsAfterFailoversTest {
                         .lines())
                 .extracting(LogLine::summary)
                 .contains(
-                        new EntrySummary(EntrySummary.START, null),
+                        new EntrySummary(EntrySummary.START, null, null),
                         new EntrySummary(
                                 EntrySummary.ADMIT, null, newcomer.uid().toString()));
     }

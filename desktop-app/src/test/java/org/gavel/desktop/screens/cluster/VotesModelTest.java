@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests what the panel "Votes and logs" says about constructed accounts. */
 class VotesModelTest {
-    private static final EntrySummary BID = new EntrySummary("bid", 4_500L);
+    private static final EntrySummary BID = new EntrySummary("bid", 4_500L, null);
 
     /** Creates a replica whose entries are committed up to the given index. */
     private static GroupMember member(
@@ -33,7 +33,7 @@ class VotesModelTest {
         List<String> tail = IntStream.rangeClosed(1, entries.length)
                 .mapToObj(index -> "3." + index + (index <= commit ? "+" : "-"))
                 .toList();
-        var log = new NodeStatus.LogStatus("follower", 3, entries.length, commit, tail, "", List.of(entries));
+        var log = new NodeStatus.LogStatus("follower", 3, entries.length, commit, tail, "", List.of(entries), null);
         return new GroupMember(new Uid(name.hashCode()), name, vote, presence, Optional.of(log), 4_000);
     }
 
@@ -103,7 +103,7 @@ class VotesModelTest {
 
     @Test
     void shouldFoldTheEntriesThatAreNotBids() {
-        EntrySummary noOp = new EntrySummary("empty", null);
+        EntrySummary noOp = new EntrySummary("empty", null, null);
         VotesModel model = model(
                 GroupState.SERVING, true, member("fig", Vote.VOTES, NodePresence.RESPONDING, 4, noOp, BID, noOp, noOp));
         assertThat(model.rows().get(0).cells())

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterModel;
@@ -348,7 +349,7 @@ class ElectionPlayerTest {
                 null,
                 null,
                 HigherIds.NONE);
-        player.focusOn(new Election(wanted, "", List.of()));
+        player.focusOn(new Election(wanted, "", List.of(), List.of(), Map.of()));
         cluster.run(world -> world.manager().kill());
         cluster.pass(2_000);
         assertThat(cluster.presented().elections().scripts())

@@ -47,7 +47,7 @@ final class SteppedCluster implements AutoCloseable {
 
     /** Starts an auction, waits until it has an auctioneer and a bid, and returns its ID. */
     String startAuction(String item) {
-        var started = feed.house().start(new StartRequest(item, 600_000, null, null, null, true));
+        var started = feed.house().start(new StartRequest(item, 600_000, null, null, null, true, null));
         until("the auction starts", started::isDone);
         String auctionId = started.join().auctionId();
         bid(auctionId, 5_500);

@@ -62,7 +62,7 @@ class PowerCutWindowTest {
         window = TestWindow.open(feed);
         see("one ring", view -> view.alive() == NODES && view.leaders().agreed());
         String auctionId = VirtualTime.answer(
-                        feed.house().start(new StartRequest("lamp", 3_600_000, null, null, null, true)))
+                        feed.house().start(new StartRequest("lamp", 3_600_000, null, null, null, true, null)))
                 .auctionId();
         VirtualTime.answer(feed.house().bid(auctionId, 5_000, null));
         VirtualTime.answer(feed.house().bid(auctionId, 6_000, null));

@@ -22,7 +22,7 @@ class RingCountdownTest {
     @Test
     void shouldKeepCountingWhileALayoutRequestIsPending() {
         FakeFeed feed = FakeFeed.ringOf(3);
-        feed.say(Statuses.of(1, 3, "active", "lamp-3", new LogStatus("leader", 1, 3, 3, List.of(), "")));
+        feed.say(Statuses.of(1, 3, "active", "lamp-3", new LogStatus("leader", 1, 3, 3, List.of(), "", null, null)));
         ClusterView view = new ClusterModel().absorb(feed.take());
         TestWindow window = TestWindow.open(new FakeFeed());
         try {

@@ -23,6 +23,7 @@ import javafx.scene.shape.Polyline;
 import javafx.scene.shape.Shape;
 import javafx.scene.text.Text;
 import org.gavel.desktop.export.PngFile;
+import org.gavel.desktop.model.Accounts;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
@@ -337,7 +338,8 @@ class RingPicturesTest {
         FakeFeed feed = FakeFeed.ringOf(nodes);
         ClusterModel model = new ClusterModel();
         model.absorb(feed.take());
-        NodeStatus.LogStatus log = new NodeStatus.LogStatus("follower", 1, 3, 2, List.of("1.1+", "1.2+", "1.3-"), "");
+        NodeStatus.LogStatus log =
+                new NodeStatus.LogStatus("follower", 1, 3, 2, List.of("1.1+", "1.2+", "1.3-"), "", null, null);
         String last = Statuses.uid(nodes - 1).toString();
         feed.say(Statuses.with(Statuses.member(0, nodes), "inm", Statuses.uid(0).toString(), List.of(last), false));
         feed.say(Statuses.successor(Statuses.of(1, nodes, "follower", "lamp-3", log), Statuses.uid(3)));
@@ -364,6 +366,7 @@ class RingPicturesTest {
                 v.eventsPerS(),
                 v.eventsDropped(),
                 v.market(),
-                v.power());
+                v.power(),
+                Accounts.of(v.nodes(), v.power(), v.market()));
     }
 }

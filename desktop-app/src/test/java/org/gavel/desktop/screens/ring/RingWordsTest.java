@@ -88,7 +88,8 @@ class RingWordsTest {
 
     @Test
     void shouldSayThatALeaderHasNoQuorum() {
-        NodeStatus.LogStatus log = new NodeStatus.LogStatus("leader", 1, 3, 2, List.of(), "paused: 1 of 3 voters");
+        NodeStatus.LogStatus log =
+                new NodeStatus.LogStatus("leader", 1, 3, 2, List.of(), "paused: 1 of 3 voters", null, null);
         feed.say(Statuses.of(1, NODES, "active", "lamp-3", log));
         assertThat(note(1)).isEqualTo("Auctioneer · no quorum");
     }

@@ -50,7 +50,7 @@ class DiagramLabelsTest {
         add(CEDAR, "election", "token-sent", "sent a token", EMBER, 2, "");
         entries.add(TimelineEntry.concluded(AT_MS + 1, EMBER, TraceKind.POWER_OFF, "lost power"));
         TraceEvent late = new TraceEvent(AT_MS + 2, CEDAR, "election", "token-sent", 2, CEDAR, "sent", EMBER, 3);
-        entries.add(new TimelineEntry(entries.size(), late, ""));
+        entries.add(TimelineEntry.of(entries.size(), late, ""));
         SpaceTimeDiagram diagram = diagram();
         assertThat(diagram.arrows())
                 .extracting(diagram::missingReceipt)
@@ -88,7 +88,7 @@ class DiagramLabelsTest {
     void shouldNotShowANodeAsRestartedWhenItNoticesTheRestartOfAnother() {
         add(EMBER, "replication", "serving", "serves as leader of epoch 2", Uid.NOBODY, 0, "");
         TraceEvent noticed = new TraceEvent(AT_MS, EMBER, "heartbeat", "restarted", 0, CEDAR, "its process has exited");
-        entries.add(new TimelineEntry(entries.size(), noticed, ""));
+        entries.add(TimelineEntry.of(entries.size(), noticed, ""));
 
         SpaceTimeDiagram diagram = diagram(true);
         assertThat(diagram.spans()).singleElement().satisfies(span -> assertThat(span.toX())
@@ -112,7 +112,7 @@ class DiagramLabelsTest {
         TraceEvent event = EarlierEvents.completed(
                 new TraceEvent(AT_MS, node, protocol, kind, 2, Uid.NOBODY, text, peer, message, client));
         for (TraceEvent end : ClientEnds.with(event)) {
-            entries.add(new TimelineEntry(entries.size(), end, end.node().equals(node) ? "" : client));
+            entries.add(TimelineEntry.of(entries.size(), end, end.node().equals(node) ? "" : client));
         }
     }
 

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.timeline;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
@@ -97,7 +98,7 @@ class TimelineModelTest {
                 null,
                 null,
                 HigherIds.NONE);
-        model.know(List.of(), List.of(new Election(account, "amber leads.", List.of())));
+        model.know(List.of(), List.of(new Election(account, "amber leads.", List.of(), List.of(), Map.of())));
         add(at(10, "before"), at(20, "serves"), at(30, "after"));
         assertThat(sentences()).containsExactly("Before.", "Serves.", "amber leads.", "After.");
         assertThat(model.traced()).as("a summary is not exported as an event").hasSize(3);

@@ -36,12 +36,7 @@ public record GuestList(List<Guest> guests, List<Guest> unnumbered, List<String>
      *
      * @param row the spreadsheet row, counted from 1
      */
-    public record Guest(int paddle, String name, int row, GuestContact contact) {
-        /** Creates a guest without contact details. */
-        public Guest(int paddle, String name, int row) {
-            this(paddle, name, row, GuestContact.NONE);
-        }
-    }
+    public record Guest(int paddle, String name, int row, GuestContact contact) {}
 
     public GuestList {
         guests = List.copyOf(guests);

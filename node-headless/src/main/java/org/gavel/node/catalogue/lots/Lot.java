@@ -32,18 +32,6 @@ public record Lot(
         Integer quantity,
         Long valueCents)
         implements DescribedLot {
-    /** Creates a lot that takes bids and has no stated value. */
-    public Lot(
-            String lot,
-            LotTexts texts,
-            Long startPriceCents,
-            Long incrementCents,
-            Long reserveCents,
-            int row,
-            Long buyNowCents) {
-        this(lot, texts, startPriceCents, incrementCents, reserveCents, row, buyNowCents, null, null, null);
-    }
-
     /** Returns the quantity in words, or an empty string if the lot takes bids. */
     public String quantityText() {
         return fixedPriceCents == null ? "" : quantity == null ? "unlimited" : quantity.toString();

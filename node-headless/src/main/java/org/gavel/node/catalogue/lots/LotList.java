@@ -26,11 +26,6 @@ public record LotList(
         notes = List.copyOf(notes);
     }
 
-    /** Creates a list that did not come from a file. */
-    public LotList(List<Lot> lots, List<String> notes) {
-        this(lots, notes, Reading.NONE, "", Map.of());
-    }
-
     /** Returns whether the lot numbers come from the list. Otherwise they are only the positions of the rows. */
     public boolean hasLotNumbers() {
         return has(Meaning.LOT);

@@ -302,7 +302,7 @@ final class LotRows {
     /** An increment is often written as +5. */
     private static Row.Cell withoutPlus(Row.Cell cell) {
         return cell.text().matches("\\+.+")
-                ? new Row.Cell(cell.text().substring(1).strip(), cell.number(), cell.kind())
+                ? new Row.Cell(cell.text().substring(1).strip(), cell.number(), cell.kind(), false)
                 : cell;
     }
 

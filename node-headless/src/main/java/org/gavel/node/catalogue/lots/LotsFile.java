@@ -40,20 +40,15 @@ public final class LotsFile {
             Map<String, Meaning> columns,
             LoneTitles loneTitles,
             Advice advice) {
-        public static final Hints NONE = new Hints(null, null, (char) 0);
+        public static final Hints NONE = Hints.of(null, null, (char) 0, Map.of());
 
         public Hints {
             columns = Collections.unmodifiableMap(new LinkedHashMap<>(columns));
         }
 
         /** Creates the hints of a command. */
-        public Hints(String sheet, Charset encoding, char decimalMark, Map<String, Meaning> columns) {
-            this(sheet, encoding, decimalMark, columns, null, Advice.OPTIONS);
-        }
-
-        /** Creates hints that leave the meanings of the columns to the reader. */
-        public Hints(String sheet, Charset encoding, char decimalMark) {
-            this(sheet, encoding, decimalMark, Map.of());
+        public static Hints of(String sheet, Charset encoding, char decimalMark, Map<String, Meaning> columns) {
+            return new Hints(sheet, encoding, decimalMark, columns, null, Advice.OPTIONS);
         }
 
         public Hints with(Advice other) {

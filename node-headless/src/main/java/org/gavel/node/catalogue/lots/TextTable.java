@@ -110,7 +110,7 @@ final class TextTable {
                 Row row = new Row(
                         (int) record.getRecordNumber(),
                         Arrays.stream(record.values())
-                                .map(value -> value.isBlank() ? Row.EMPTY : new Row.Cell(value.strip(), null))
+                                .map(value -> value.isBlank() ? Row.EMPTY : Row.Cell.of(value.strip(), null))
                                 .toList());
                 if (row.filled() > 0) {
                     rows.add(row);

@@ -36,7 +36,7 @@ public final class TypedCells {
     }
 
     private static Row.Cell amountCell(String typed) {
-        return new Row.Cell(line(typed).replaceFirst("^\\+(?=.)", ""), null);
+        return Row.Cell.of(line(typed).replaceFirst("^\\+(?=.)", ""), null);
     }
 
     /** Returns a quantity, or 0 if there is no limit. */

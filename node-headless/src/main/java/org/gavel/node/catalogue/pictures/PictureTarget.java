@@ -21,11 +21,6 @@ import org.gavel.protocol.web.LotPicture;
 record PictureTarget(String subject, List<Lot> lots, boolean isItem) {
     /** A lot, with its cell of the photo column or null. */
     record Lot(String number, String photo, String title) {
-        /** Creates a lot that no file finds by its title. */
-        Lot(String number, String photo) {
-            this(number, photo, "");
-        }
-
         static List<Lot> of(List<LotInfo> lots) {
             return lots.stream()
                     .map(lot -> new Lot(lot.lot(), lot.photo(), lot.title()))
@@ -57,7 +52,7 @@ record PictureTarget(String subject, List<Lot> lots, boolean isItem) {
 
     /** In a folder, an item's picture is named by the item's ID. */
     private static PictureTarget ofItem(String itemId) {
-        return new PictureTarget(itemId, List.of(new Lot(LotPicture.ONLY_LOT, itemId)), true);
+        return new PictureTarget(itemId, List.of(new Lot(LotPicture.ONLY_LOT, itemId, "")), true);
     }
 
     /** Returns the number of a lot as the list spells it. Null stands for the only lot. */

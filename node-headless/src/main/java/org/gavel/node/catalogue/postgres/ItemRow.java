@@ -31,7 +31,8 @@ record ItemRow(Item item, String owner, List<String> unreadable) {
                 Objects.requireNonNullElse(cents(row, "increment_cents", unreadable), DEFAULT_INCREMENT_CENTS),
                 cents(row, "reserve_cents", unreadable),
                 null,
-                cents(row, ItemTable.BUY_NOW, unreadable));
+                cents(row, ItemTable.BUY_NOW, unreadable),
+                null);
         return new ItemRow(item, Objects.requireNonNullElse(row.getString("owner"), ""), unreadable);
     }
 

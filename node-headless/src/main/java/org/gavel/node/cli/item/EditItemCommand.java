@@ -23,8 +23,8 @@ import picocli.CommandLine.Parameters;
             "  gavel-node item edit sextant --no-reserve --no-description"
         })
 final class EditItemCommand extends BidderCommand {
-    private static final ItemEdit NO_CHANGE = new ItemEdit(null, null, null, null, null, false);
-    private static final Item VALID = new Item("item", "Item", null, 0, 1, null);
+    private static final ItemEdit NO_CHANGE = new ItemEdit(null, null, null, null, null, false, null, false, null);
+    private static final Item VALID = Item.of("item", "Item", null, 0, 1, null);
 
     @Parameters(paramLabel = "ITEM", description = "the item's ID, as shown by 'list'")
     String item;

@@ -129,7 +129,8 @@ public final class ListOptions {
                 throw CliException.usage("--column names '" + header + "' twice; give each column one meaning");
             }
         }
-        return new LotsFile.Hints(sheet, charset(), decimal == null ? 0 : decimal.mark, meanings).with(loneTitles);
+        return LotsFile.Hints.of(sheet, charset(), decimal == null ? 0 : decimal.mark, meanings)
+                .with(loneTitles);
     }
 
     private Charset charset() {

@@ -52,8 +52,8 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, Optional<Plan
     /** The nodes that would continue the event, and what they have. */
     public record Plan(Continuation.Request request, Continuation outcome) {}
 
-    private ComputerRemoval(Kind kind, Computer computer) {
-        this(kind, List.of(computer), Optional.empty(), false);
+    private static ComputerRemoval of(Kind kind, Computer computer) {
+        return new ComputerRemoval(kind, List.of(computer), Optional.empty(), false);
     }
 
     /** Returns true if the user's computer takes the place and the name of the one that is given up. */
@@ -83,7 +83,7 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, Optional<Plan
     private static <T> CompletableFuture<T> withComputers(
             AuctionHouse house, BiFunction<Presence, List<Computer>, CompletableFuture<T>> then) {
         return house.census()
-                .thenApply(Presence::new)
+                .thenApply(Presence::of)
                 .thenCompose(presence -> (presence.census().status().isEmpty()
                                 ? completedFuture(presence.lastProfile())
                                 : house.currentWebDirectory().thenApply(WebDirectory::event))
@@ -134,7 +134,7 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, Optional<Plan
             throw new RemovalException(Obstacle.RECONNECTING, List.of(chosen));
         }
         if (!presence.isUp(chosen)) {
-            return new ComputerRemoval(Kind.UNLIST, chosen);
+            return ComputerRemoval.of(Kind.UNLIST, chosen);
         }
         List<Computer> leaving = others.stream().filter(Computer::leaving).toList();
         if (!leaving.isEmpty()) {
@@ -150,7 +150,7 @@ public record ComputerRemoval(Kind kind, List<Computer> computers, Optional<Plan
         if (afterwards.lacksQuorum()) {
             throw new RemovalException(Obstacle.PAUSED, off);
         }
-        return new ComputerRemoval(Kind.HAND_OVER, chosen);
+        return ComputerRemoval.of(Kind.HAND_OVER, chosen);
     }
 
     private static CompletableFuture<ComputerRemoval> giveUp(

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.client.Census;
 import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.Uid;
@@ -129,7 +130,7 @@ public final class Enrolment {
     /** Does what is due. It may be repeated after any failure, also with another client. */
     public CompletableFuture<Void> check(AuctionHouse house) {
         return switch (role) {
-            case CREATING -> house.status().thenCompose(status -> create(house, new Presence(status)));
+            case CREATING -> house.status().thenCompose(status -> create(house, Presence.of(Census.of(status))));
             case JOINING -> correctEntry(house);
             case MEMBER -> checkEntry(house);
             case DESK -> completedFuture(null);
@@ -190,7 +191,7 @@ public final class Enrolment {
     /** Any node may lag behind, so only a manager with a quorum can confirm that the entry needs attention. */
     private CompletableFuture<Void> correctEntry(AuctionHouse house) {
         return house.census()
-                .thenApply(Presence::new)
+                .thenApply(Presence::of)
                 .thenCompose(presence -> presence.isWritable()
                         ? house.currentWebDirectory().thenCompose(directory -> correctEntry(house, presence, directory))
                         : completedFuture(null));

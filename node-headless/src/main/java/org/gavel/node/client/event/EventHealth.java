@@ -17,21 +17,12 @@ import org.gavel.protocol.web.WebDirectory;
 
 /** How an event's computers are doing, as one of them sees it. */
 public record EventHealth(Protection protection, List<Row> computers, List<EventProblem> problems, NextStep nextStep) {
-
-    /** Describes an event that offers no step. */
-    public EventHealth(Protection protection, List<Row> computers, List<EventProblem> problems) {
-        this(protection, computers, problems, NextStep.NONE);
-    }
     /**
      * One computer.
      *
      * @param own whether it is this computer
      */
     public record Row(Computer computer, boolean own, ComputerState state) {
-        public Row(Computer computer, boolean own, boolean connected) {
-            this(computer, own, connected ? ComputerState.CONNECTED : ComputerState.OFF);
-        }
-
         public boolean connected() {
             return state == ComputerState.CONNECTED;
         }
@@ -44,12 +35,12 @@ public record EventHealth(Protection protection, List<Row> computers, List<Event
      */
     public static EventHealth unreachable(EventProfile lastKnown, Uid own) {
         List<Row> rows = lastKnown.computers().stream()
-                .map(one -> new Row(one, one.id().equals(own), false))
+                .map(one -> new Row(one, one.id().equals(own), ComputerState.OFF))
                 .toList();
         List<Computer> others =
                 rows.stream().filter(row -> !row.own()).map(Row::computer).toList();
         Protection.Kind kind = others.isEmpty() ? Protection.Kind.SILENT : Protection.Kind.CUT_OFF;
-        return new EventHealth(Protection.of(kind, others), rows, List.of());
+        return new EventHealth(Protection.of(kind, others), rows, List.of(), NextStep.NONE);
     }
 
     /** Asks the event and its page servers. It fails if no node of the event answers. */
@@ -68,7 +59,7 @@ public record EventHealth(Protection protection, List<Row> computers, List<Event
      * @param own this computer's ID
      */
     public static EventHealth of(Census census, WebDirectory directory, Map<String, Set<String>> answers, Uid own) {
-        Presence presence = new Presence(census);
+        Presence presence = Presence.of(census);
         List<Computer> computers =
                 presence.computers(census.status().isPresent() ? directory.event() : presence.lastProfile());
         List<Row> rows = computers.stream()

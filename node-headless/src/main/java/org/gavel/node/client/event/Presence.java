@@ -17,6 +17,7 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.Departure;
 import org.gavel.protocol.web.EventProfile;
 
 /** Reads from a census which nodes, computers and sales of an event are working. */
@@ -29,12 +30,8 @@ record Presence(ClusterStatus status, Census census) {
 
     private static final ClusterStatus NO_RING = new ClusterStatus("", "", null, List.of(), List.of(), null);
 
-    Presence(Census census) {
-        this(census.status().orElse(NO_RING), census);
-    }
-
-    Presence(ClusterStatus status) {
-        this(Census.of(status));
+    static Presence of(Census census) {
+        return new Presence(census.status().orElse(NO_RING), census);
     }
 
     boolean isWritable() {
@@ -154,7 +151,7 @@ record Presence(ClusterStatus status, Census census) {
                 isNameKnown ? removed.get(0) : "Computer " + machine,
                 Computer.Platform.LINUX,
                 nodes,
-                false)));
+                Departure.NONE)));
         return List.copyOf(all);
     }
 

@@ -86,7 +86,8 @@ final class RemovalAttempts {
 
     /** Until the ring has a manager, a computer that has just returned may answer with what it knew long ago. */
     private void requireVoteGone(ClusterStatus status) {
-        if (!status.quorums().writable() || removal.computers().stream().anyMatch(new Presence(status)::isMember)) {
+        if (!status.quorums().writable()
+                || removal.computers().stream().anyMatch(Presence.of(Census.of(status))::isMember)) {
             throw new NoAnswerException("the computer still has its vote");
         }
     }
@@ -96,7 +97,7 @@ final class RemovalAttempts {
         long epoch =
                 planned.copies().stream().mapToLong(CopyStatus::epoch).max().orElseThrow();
         return house.census().thenCompose(census -> {
-            if (!new Presence(census).isPaused() || !peers(census.copies()).equals(peers(planned.copies()))) {
+            if (!Presence.of(census).isPaused() || !peers(census.copies()).equals(peers(planned.copies()))) {
                 throw new RemovalException(Obstacle.CHANGED, removal.computers());
             }
             CompletableFuture<Boolean> refused = house.continueEvent(
@@ -116,7 +117,7 @@ final class RemovalAttempts {
     }
 
     private static void requireContinued(Census census, long epochBefore) {
-        if (new Presence(census).isPaused()
+        if (Presence.of(census).isPaused()
                 || census.copies().stream().noneMatch(copy -> EpochGeneration.isHigher(copy.epoch(), epochBefore))) {
             throw new NoAnswerException("the event has not continued yet");
         }

@@ -73,8 +73,8 @@ public record PaperBids(List<Line> lines) {
             Change answer,
             boolean mayUndersell) {
         /** Creates a line that changes no result. */
-        Line(int number, Effect effect, String sentence, Change note) {
-            this(number, effect, sentence, List.of(), note, null, false);
+        static Line of(int number, Effect effect, String sentence, Change note) {
+            return new Line(number, effect, sentence, List.of(), note, null, false);
         }
     }
 
@@ -194,7 +194,7 @@ public record PaperBids(List<Line> lines) {
     }
 
     private static Line mistake(int number, String message) {
-        return new Line(number, Effect.MISTAKE, "line " + number + ": " + message, null);
+        return Line.of(number, Effect.MISTAKE, "line " + number + ": " + message, null);
     }
 
     private static Offer offer(
@@ -250,7 +250,7 @@ public record PaperBids(List<Line> lines) {
 
     private static Line repeated(Offer offer, Ledger ledger, AmountNotation notation) {
         boolean isHigher = !offer.row.isSold() || offer.cents > offer.row.priceCents();
-        return new Line(
+        return Line.of(
                 offer.number,
                 Effect.REPEATED,
                 offer.words(ledger, notation) + " was entered before, and changes nothing"
@@ -282,7 +282,7 @@ public record PaperBids(List<Line> lines) {
         if (!loss.isEmpty()) {
             Change bid =
                     offer.isBelowStart() ? null : RecordedBids.asBid(change).orElseThrow();
-            return new Line(offer.number, Effect.LOSES, offer.words(ledger, notation) + " " + loss, bid);
+            return Line.of(offer.number, Effect.LOSES, offer.words(ledger, notation) + " " + loss, bid);
         }
         if (offer.isHeldByWinner() && offer.cents <= offer.winnersMaximumCents() && !offer.isWinnersOwn(ledger)) {
             return answered(offer, ledger, notation);

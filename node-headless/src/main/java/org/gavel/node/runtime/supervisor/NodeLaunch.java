@@ -25,8 +25,8 @@ public record NodeLaunch(List<String> runner, String bind, String cluster, int p
     }
 
     /** On this machine's loopback. */
-    public NodeLaunch(String cluster, int port, Uid uid, String name, List<String> jvmFlags, List<String> options) {
-        this(List.of(), "loopback", cluster, port, uid, name, jvmFlags, options);
+    public static NodeLaunch onLoopback(String cluster, int port, Uid uid, String name, List<String> jvmFlags, List<String> options) {
+        return new NodeLaunch(List.of(), "loopback", cluster, port, uid, name, jvmFlags, options);
     }
 
     /** The arguments behind the program's name. */

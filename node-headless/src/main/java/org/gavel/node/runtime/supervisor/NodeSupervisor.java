@@ -47,10 +47,6 @@ public final class NodeSupervisor {
      * @param downtime is null unless the node is to be kept down
      */
     private record Outcome(int exitCode, boolean wasReady, Downtime downtime) {
-        Outcome(int exitCode, boolean wasReady) {
-            this(exitCode, wasReady, null);
-        }
-
         boolean isDeliberate() {
             return wasReady && DELIBERATE_EXITS.contains(exitCode);
         }
@@ -147,10 +143,10 @@ public final class NodeSupervisor {
     }
 
     private void supervise(int number, CompletableFuture<Outcome> start, Runnable onEnd) {
-        Outcome outcome = new Outcome(1, false);
+        Outcome outcome = new Outcome(1, false, null);
         try {
             do {
-                outcome = runOnce(number, start.isDone(), () -> start.complete(new Outcome(0, true)));
+                outcome = runOnce(number, start.isDone(), () -> start.complete(new Outcome(0, true, null)));
             } while ((start.isDone() || policy.always()) && awaitRestart(number, outcome));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -207,13 +203,13 @@ public final class NodeSupervisor {
         Process process;
         synchronized (running) {
             if (isStopping() || retired.contains(number)) {
-                return new Outcome(0, false);
+                return new Outcome(0, false, null);
             }
             try {
                 process = starter.start(number, restart);
             } catch (IOException e) {
                 notices.accept("its process cannot be started (" + e.getMessage() + ")");
-                return new Outcome(1, false);
+                return new Outcome(1, false, null);
             }
             running.put(number, process);
         }

@@ -141,7 +141,7 @@ final class ClusterReporter {
                     groups,
                     health.keptDown().all());
         }
-        groups.add(0, new GroupVerdict("", GroupState.SERVING));
+        groups.add(0, new GroupVerdict("", GroupState.SERVING, "", false));
         Map<String, List<String>> acceptors = new LinkedHashMap<>();
         for (DirectoryEntry auction : current.ring().state().directory().auctionsRunning()) {
             Message.ActiveReport report = replicas.auctioneerReport(auction);
@@ -167,7 +167,7 @@ final class ClusterReporter {
         return pauseOf(auction)
                 .map(pause -> verdict(pause.account()))
                 .orElseGet(() -> new GroupVerdict(
-                        auction.auctionId(), isServing(auction) ? GroupState.SERVING : GroupState.ELECTING));
+                        auction.auctionId(), isServing(auction) ? GroupState.SERVING : GroupState.ELECTING, "", false));
     }
 
     private GroupVerdict verdict(GroupAccount account) {

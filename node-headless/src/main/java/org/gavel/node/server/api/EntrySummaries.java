@@ -76,7 +76,7 @@ final class EntrySummaries {
 
     private static EntrySummary of(EntryKind kind, long cents) {
         return switch (kind) {
-            case BID -> new EntrySummary(kind.word(), cents);
+            case BID -> new EntrySummary(kind.word(), cents, null);
             case MAXIMUM, BUY_NOW -> named(EntryKind.BID);
             case OPEN, JOIN, LEAVE, CLOSE, CLOSED -> named(kind);
             default -> EntrySummary.COMMAND;
@@ -84,6 +84,6 @@ final class EntrySummaries {
     }
 
     private static EntrySummary named(EntryKind kind) {
-        return new EntrySummary(kind.word(), null);
+        return new EntrySummary(kind.word(), null, null);
     }
 }

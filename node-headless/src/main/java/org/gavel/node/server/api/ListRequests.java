@@ -105,7 +105,7 @@ final class ListRequests {
             reply(client, request, ReplyCode.REFUSED, failure.getMessage());
             return;
         }
-        CatalogueStatus known = catalogue.status().orElse(new CatalogueStatus(null, null, 0, null));
+        CatalogueStatus known = catalogue.status().orElse(new CatalogueStatus(null, null, 0, null, 0, 0, null));
         CatalogueStatus status = known.isAvailable() ? known.withProblem(failure.getMessage()) : known;
         reply(client, request, ReplyCode.OK, reporter.list(List.of(), null, status));
     }

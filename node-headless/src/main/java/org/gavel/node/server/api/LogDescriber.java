@@ -74,7 +74,7 @@ final class LogDescriber {
     }
 
     private LogLine line(ReplicatedGroup log, LogEntry entry) {
-        return new LogLine(entry.index(), entry.epoch(), summaries.apply(log, entry));
+        return new LogLine(entry.index(), entry.epoch(), summaries.apply(log, entry), null);
     }
 
     /** Reads backwards only as far as the previous outline, so that an idle log costs nothing. */

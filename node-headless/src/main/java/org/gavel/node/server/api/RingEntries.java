@@ -28,7 +28,7 @@ final class RingEntries {
             RingOutcome outcome = json == null ? null : RingOutcome.fromJson(json);
             boolean starts =
                     outcome != null && outcome.type().equals("claim") && outcome.accepted() && !outcome.repeat();
-            return starts ? new EntrySummary(EntrySummary.START, null) : EntrySummary.COMMAND;
+            return starts ? new EntrySummary(EntrySummary.START, null, null) : EntrySummary.COMMAND;
         } catch (MalformedException e) {
             return EntrySummary.COMMAND;
         }

@@ -77,7 +77,7 @@ final class ResultReporter {
     private Message.Finished finished() {
         if (report == null) {
             String result = replica.state().resultJson();
-            int resultBytes = new DirectoryCommand.Settle(replica.auctionId(), result).toBytes().length;
+            int resultBytes = new DirectoryCommand.Settle(replica.auctionId(), result, "").toBytes().length;
             report = new Message.Finished(
                     replica.auctionId(),
                     result,

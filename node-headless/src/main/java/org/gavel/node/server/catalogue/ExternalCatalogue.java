@@ -202,7 +202,7 @@ public final class ExternalCatalogue implements Catalogue {
         String location = store == null ? null : store.location();
         if (!state().isUsed()) {
             return mismatch(context, store, ring.state())
-                    .map(ignored -> new CatalogueStatus(location, ignored, 0, List.of()));
+                    .map(ignored -> new CatalogueStatus(location, ignored, 0, List.of(), 0, 0, null));
         }
         ItemStore.Health health = database.health();
         return Optional.of(new CatalogueStatus(

@@ -90,7 +90,7 @@ public final class AuctionSettlement {
                 requestId,
                 refusal == null
                         ? new DirectoryCommand.Release(itemId, name)
-                        : new ClusterCommand.Refuse(name, refusal));
+                        : ClusterCommand.Refuse.because(name, refusal));
     }
 
     /**
@@ -153,7 +153,7 @@ public final class AuctionSettlement {
     private static RingCommand callOff(DirectoryEntry auction, String reason) {
         return auction.stage() == AuctionStage.ASSIGNED
                 ? new DirectoryCommand.Lapse(auction.auctionId(), reason)
-                : new DirectoryCommand.Settle(auction.auctionId(), DirectoryEntry.cancelled(reason));
+                : new DirectoryCommand.Settle(auction.auctionId(), DirectoryEntry.cancelled(reason), "");
     }
 
     /** The auctioneer may have failed after the end, and the remaining nodes may be too few to elect another. */

@@ -8,6 +8,7 @@ import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.server.state.event.EventStateCommand;
+import org.gavel.node.server.state.event.KeptPaddles;
 import org.gavel.node.server.state.event.WebChange;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.election.Quorum;
@@ -157,7 +158,8 @@ final class EventStaffing implements RingStaffing {
             // Phones must not be sent to a silent computer. It announces its address again when it returns.
             if (ring.isDead(member.uid()) && ring.state().event().web().hasAddress(member.peer())) {
                 WebChange change = new WebChange.Withdraw(member.uid());
-                RingCommand command = new EventStateCommand.Web(Answers.name(context.randomId()), change);
+                RingCommand command =
+                        new EventStateCommand.Web(Answers.name(context.randomId()), change, KeptPaddles.ENTERED);
                 ring.group().propose(change, command.toBytes(), 0);
             }
         }

@@ -13,6 +13,7 @@ import org.gavel.node.server.state.directory.Assignment;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.server.state.event.CheckoutDesk;
 import org.gavel.node.server.state.event.EventStateCommand;
+import org.gavel.node.server.state.event.KeptPaddles;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
@@ -48,10 +49,10 @@ public final class LedgerService {
             EventStateCommand.Enter entry = EventStateCommand.Enter.read(
                     argument, requestId, request.client(), context.host().wallClockMs());
             if (ring.state().access().people().isOwnedByOther(entry.byName(), access.keyOf(client))) {
-                return new ClusterCommand.Refuse(requestId, "your name belongs to someone on another machine");
+                return ClusterCommand.Refuse.because(requestId, "your name belongs to someone on another machine");
             }
             return SecondSale.refusal(ring.state(), entry)
-                    .<RingCommand>map(reason -> new ClusterCommand.Refuse(requestId, reason))
+                    .<RingCommand>map(reason -> ClusterCommand.Refuse.because(requestId, reason))
                     .orElseGet(() -> withCurrency(entry));
         });
     }
@@ -67,14 +68,14 @@ public final class LedgerService {
                     .filter(auction -> auction.item().sale() != null)
                     .orElse(null);
             if (sale == null) {
-                return new ClusterCommand.Refuse(requestId, "there is no sale " + desk.saleId());
+                return ClusterCommand.Refuse.because(requestId, "there is no sale " + desk.saleId());
             }
             if (desk.action() == CheckoutDesk.Action.ADMIT) {
-                return desk.clerk().isNobody() ? new ClusterCommand.Refuse(requestId, "say whom to admit") : desk;
+                return desk.clerk().isNobody() ? ClusterCommand.Refuse.because(requestId, "say whom to admit") : desk;
             }
             return sale.seller().equals(request.client())
                     ? new EventStateCommand.Desk(requestId, desk.saleId(), desk.action(), sale.seller())
-                    : new ClusterCommand.Refuse(
+                    : ClusterCommand.Refuse.because(
                             requestId, "only the organiser, " + sale.sellerName() + ", can close or open the desk");
         });
     }
@@ -101,7 +102,7 @@ public final class LedgerService {
         answers.decide(
                 client,
                 request.requestId(),
-                new EventStateCommand.Paddle(Answers.name(request.requestId()), request.client()));
+                new EventStateCommand.Paddle(Answers.name(request.requestId()), request.client(), KeptPaddles.ENTERED));
     }
 
     /** Answers the client that waits for this command, if the command is one of this service's. */
@@ -151,7 +152,7 @@ public final class LedgerService {
         answers.decide(
                 client,
                 request.requestId(),
-                refusal.isPresent() ? new ClusterCommand.Refuse(requestId, refusal.get()) : command);
+                refusal.isPresent() ? ClusterCommand.Refuse.because(requestId, refusal.get()) : command);
     }
 
     private RingCommand withCurrency(EventStateCommand.Enter entry) {

@@ -27,7 +27,7 @@ final class RingSetup {
     RingSetup(NodeContext context, RingGroup<RingState> ring, List<Item> items, boolean hasDatabase) {
         this.context = context;
         this.ring = ring;
-        catalogue = hasDatabase ? new ItemCommand.Connect() : new ItemCommand.Catalogue(items);
+        catalogue = hasDatabase ? new ItemCommand.Connect() : ItemCommand.Catalogue.of(items);
         timers = new Timers<>(context.host(), timer -> markFoundedOnceKnown());
     }
 

@@ -259,7 +259,7 @@ public final class StartAuctionService {
         List<Acceptor> acceptors = staffing.chooseAcceptors(members).stream()
                 .map(node -> new Acceptor(node, context.randomId()))
                 .toList();
-        return idle.propose(start.requestId(), members, new DirectoryCommand.Claim(start, members, acceptors));
+        return idle.propose(start.requestId(), members, new DirectoryCommand.Claim(start, members, acceptors, true));
     }
 
     private static DirectoryCommand.Start start(Message.Request request, StartArguments arguments) {

@@ -10,6 +10,7 @@ import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.server.state.event.EventStateCommand;
+import org.gavel.node.server.state.event.KeptPaddles;
 import org.gavel.node.server.state.event.WebChange;
 import org.gavel.node.server.state.event.WebState;
 import org.gavel.protocol.auction.Item;
@@ -168,7 +169,7 @@ public final class WebService {
             answers.decide(
                     client,
                     request.requestId(),
-                    new ClusterCommand.Refuse(Answers.name(request.requestId()), refusal.get()));
+                    ClusterCommand.Refuse.because(Answers.name(request.requestId()), refusal.get()));
         } else {
             propose(client, request, change);
         }
@@ -244,7 +245,9 @@ public final class WebService {
 
     private void propose(NodeRef client, Message.Request request, WebChange change) {
         answers.decide(
-                client, request.requestId(), new EventStateCommand.Web(Answers.name(request.requestId()), change));
+                client,
+                request.requestId(),
+                new EventStateCommand.Web(Answers.name(request.requestId()), change, KeptPaddles.ENTERED));
     }
 
     static <T> T read(Message.Request request, JsonFields.Reader<T> reader) {

@@ -25,8 +25,8 @@ public sealed interface ClusterCommand extends RingCommand {
 
     /** Records the manager's refusal of a request, so that no later manager grants it. */
     record Refuse(String requestId, String reason, RefusalCode code) implements ClusterCommand, RequestedCommand {
-        public Refuse(String requestId, String reason) {
-            this(requestId, reason, RefusalCode.OTHER);
+        public static Refuse because(String requestId, String reason) {
+            return new Refuse(requestId, reason, RefusalCode.OTHER);
         }
 
         @Override

@@ -95,7 +95,8 @@ public final class SalvagedRing {
                 terms.seller(),
                 terms.sellerName(),
                 terms.durationMs(),
-                Long.toHexString(group));
+                Long.toHexString(group),
+                null);
         DirectoryEntry.Group nobody =
                 new DirectoryEntry.Group(List.of(), List.of(), List.of(), List.of(), Uid.NOBODY, 0);
         JsonObject json = ring.toJson();

@@ -53,7 +53,7 @@ final class Bench {
             try (GavelClient client = group.client("bencher", BIDDER)) {
                 Load load = new Load(client, Load.raises(auction.auctionId(), item.startPriceCents(), item.incrementCents(), history));
                 if (history != null) {
-                    history.terms(auction.auctionId(), new Terms(item.startPriceCents(), item.incrementCents(), item.reserveCents(), BenchGroup.OPERATOR));
+                    history.terms(auction.auctionId(), new Terms(item.startPriceCents(), item.incrementCents(), item.reserveCents(), BenchGroup.OPERATOR, null));
                 }
                 measureDepths(group, load);
                 killActives(group, load, auction.auctionId());

@@ -110,7 +110,7 @@ final class BenchGroup implements AutoCloseable {
         String name = started == 0 ? "manager" : "node" + started;
         List<String> all = new ArrayList<>(options);
         all.addAll(data == null ? List.of("--no-data") : List.of("--data", data.resolve(name).toString()));
-        LocalNode node = processes.start(new NodeLaunch(CLUSTER, port, uid, name, jvmFlags, all));
+        LocalNode node = processes.start(NodeLaunch.onLoopback(CLUSTER, port, uid, name, jvmFlags, all));
         started++;
         node.awaitReady(READY_MS);
         return node;

@@ -131,7 +131,7 @@ final class Demo implements AutoCloseable {
         List<LocalNode> started = new ArrayList<>();
         for (Cast.Part part : Cast.nodes(nodeCount)) {
             names.put(part.uid().shortForm(), part.name());
-            started.add(processes.start(new NodeLaunch(CLUSTER, port, part.uid(), part.name(), JvmFlags.DEMO_NODE, List.of("--allow-faults", "--no-data"))));
+            started.add(processes.start(NodeLaunch.onLoopback(CLUSTER, port, part.uid(), part.name(), JvmFlags.DEMO_NODE, List.of("--allow-faults", "--no-data"))));
         }
         for (LocalNode node : started) {
             node.awaitReady(READY_MS);

@@ -12,14 +12,6 @@ import java.util.List;
  * @param unchecked  in a sale's own history, one sentence for each lot that cannot be checked in full
  */
 record AuctionHistory(String auction, Terms terms, List<Operation> operations, LineDetails notes, SaleRules sale, List<String> unchecked) {
-    AuctionHistory(String auction, Terms terms, List<Operation> operations, LineDetails notes) {
-        this(auction, terms, operations, notes, null, List.of());
-    }
-
-    /** One that no file holds. */
-    AuctionHistory(String auction, Terms terms, List<Operation> operations) {
-        this(auction, terms, operations, new LineDetails(new ClientIds()));
-    }
 
     /** The sale whose lot has this id; the id itself where it is no lot's. */
     static String saleOf(String auction) {

@@ -230,7 +230,7 @@ final class HistoryReader {
             } else if (!isSale(AuctionHistory.saleOf(auction))) {
                 boolean clerks = draft.operations.stream().anyMatch(o -> o.op().isClerks());
                 boolean lacksReserve = draft.isReserveHidden && draft.operations.stream().anyMatch(HistoryReader::dependsOnReserve);
-                histories.add(new AuctionHistory(auction, clerks || lacksReserve ? null : draft.terms, List.copyOf(draft.operations), notes));
+                histories.add(new AuctionHistory(auction, clerks || lacksReserve ? null : draft.terms, List.copyOf(draft.operations), notes, null, List.of()));
             }
         });
         return histories;

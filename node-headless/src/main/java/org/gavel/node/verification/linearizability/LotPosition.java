@@ -29,7 +29,7 @@ record LotPosition(
         int commands,
         long lastSeq,
         LotOrders orders) {
-    private static final HighBid NONE = new HighBid(Lead.NONE, Uid.NOBODY);
+    private static final HighBid NONE = new HighBid(Lead.NONE, Uid.NOBODY, false);
 
     /** The phase determines what may happen to the lot next. */
     enum Phase {
@@ -61,11 +61,7 @@ record LotPosition(
      * @param sender who sent that command
      * @param isChanged whether the high bidder has changed the maximum since
      */
-    record HighBid(Lead lead, Uid sender, boolean isChanged) {
-        HighBid(Lead lead, Uid sender) {
-            this(lead, sender, false);
-        }
-    }
+    record HighBid(Lead lead, Uid sender, boolean isChanged) {}
 
     static LotPosition before() {
         return new LotPosition(null, Phase.WAITING, false, false, false, List.of(NONE), 0, 0, LotOrders.NONE);
@@ -86,7 +82,7 @@ record LotPosition(
                 true,
                 paused,
                 over,
-                List.of(new HighBid(Lead.opening(terms.pricing().openingCents()), Uid.NOBODY)),
+                List.of(new HighBid(Lead.opening(terms.pricing().openingCents()), Uid.NOBODY, false)),
                 commands,
                 lastSeq,
                 orders);

@@ -19,14 +19,9 @@ public record Terms(long startPriceCents, long incrementCents, Long reserveCents
     /** The field by which a bidder's history says that there is a reserve, whose amount only the seller knows. */
     static final String RESERVE_HIDDEN = "reserveHidden";
 
-    /** Creates terms without a buy-now price. */
-    public Terms(long startPriceCents, long incrementCents, Long reserveCents, Uid seller) {
-        this(startPriceCents, incrementCents, reserveCents, seller, null);
-    }
-
     /** Of an auction whose reserve and seller are not known. */
     public static Terms of(long startPriceCents, long incrementCents) {
-        return new Terms(startPriceCents, incrementCents, null, Uid.NOBODY);
+        return new Terms(startPriceCents, incrementCents, null, Uid.NOBODY, null);
     }
 
     Terms withoutReserve() {

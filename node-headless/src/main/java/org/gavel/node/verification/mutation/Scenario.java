@@ -52,7 +52,8 @@ public final class Scenario {
                         0,
                         defaults.items(),
                         input.faultScript().needsDisks(),
-                        0));
+                        0,
+                        null));
         recorder = new ScenarioRecorder(world, input.recorded(), input.tieBreak());
         world.network().onFailure((host, failure) -> {
             host.crash();

@@ -10,7 +10,7 @@ import org.gavel.protocol.identity.Uid;
  */
 public record Move(Lead lead, Uid outbid, long outbidCents) {
     /** Creates a move that outbids nobody. */
-    Move(Lead lead) {
-        this(lead, Uid.NOBODY, 0);
+    static Move of(Lead lead) {
+        return new Move(lead, Uid.NOBODY, 0);
     }
 }

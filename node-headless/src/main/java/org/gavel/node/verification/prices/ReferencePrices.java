@@ -25,15 +25,15 @@ public record ReferencePrices(long reserveCents, long buyNowCents, LongUnaryOper
         boolean rival = at.bids() > 0 && !sender.equals(at.bidder());
         if (kind == BidKind.BUY_NOW) {
             Lead bought = lead(cents, sender, at.bids() + 1, 0);
-            return rival ? new Move(bought, at.bidder(), at.priceCents()) : new Move(bought);
+            return rival ? new Move(bought, at.bidder(), at.priceCents()) : Move.of(bought);
         }
         if (rival) {
             return contest(at, kind, sender, cents);
         }
         if (kind == BidKind.BID) {
-            return new Move(lead(cents, sender, at.bids() + 1, at.maximumCents() >= cents ? at.maximumCents() : 0));
+            return Move.of(lead(cents, sender, at.bids() + 1, at.maximumCents() >= cents ? at.maximumCents() : 0));
         }
-        return new Move(
+        return Move.of(
                 at.bids() == 0
                         ? lead(lift(at.minimumCents(), cents), sender, 1, cents)
                         : liftedToReserve(at.withMaximum(cents)));

@@ -20,15 +20,10 @@ import org.gavel.protocol.context.NodeSettings;
 public record WorldSettings(String cluster, long heartbeatMs, int founders, long extendWindowMs, List<Item> items, boolean lasting,
                             int recentEvents, String eventTitle) {
     /** Production's defaults, the dozen sample items, 400 recent events. */
-    public static final WorldSettings DEFAULTS = new WorldSettings("lab", NodeSettings.HEARTBEAT_MS, NodeSettings.FOUNDERS, 0, ItemCatalogue.samples().items(), false, 400);
+    public static final WorldSettings DEFAULTS = new WorldSettings("lab", NodeSettings.HEARTBEAT_MS, NodeSettings.FOUNDERS, 0, ItemCatalogue.samples().items(), false, 400, null);
 
     public WorldSettings {
         items = List.copyOf(items);
-    }
-
-    /** Describes a cluster that is no hosted event. */
-    public WorldSettings(String cluster, long heartbeatMs, int founders, long extendWindowMs, List<Item> items, boolean lasting, int recentEvents) {
-        this(cluster, heartbeatMs, founders, extendWindowMs, items, lasting, recentEvents, null);
     }
 
     public WorldSettings withFounders(int count) {

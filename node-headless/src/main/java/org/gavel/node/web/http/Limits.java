@@ -34,10 +34,10 @@ public record Limits(
             1_800,
             1_200,
             1_000,
-            new Rate(20_000, 2_000),
-            new Rate(200, 20),
-            new Rate(1_000, 2),
-            new Rate(1_000, 10),
+            new Rate(20_000, 2_000, 1),
+            new Rate(200, 20, 1),
+            new Rate(1_000, 2, 1),
+            new Rate(1_000, 10, 1),
             10_000,
             30_000,
             5_000);
@@ -68,9 +68,5 @@ public record Limits(
     static final int RATE_KEYS = 4_096;
 
     /** Allows a burst at once, and after it {@code count} in every period of {@code seconds}. */
-    public record Rate(int burst, int count, int seconds) {
-        public Rate(int burst, int perSecond) {
-            this(burst, perSecond, 1);
-        }
-    }
+    public record Rate(int burst, int count, int seconds) {}
 }

@@ -9,9 +9,4 @@ import org.gavel.protocol.auction.BidKind;
  * @param onlyRepeat true to ask what became of an earlier request, without ever placing the offer
  * @param currency the currency in which the amount was given, or an empty string
  */
-public record GuestOffer(BidKind kind, long cents, int count, boolean onlyRepeat, String currency) {
-    /** Creates an offer that is to be placed. */
-    public GuestOffer(BidKind kind, long cents, int count) {
-        this(kind, cents, count, false, "");
-    }
-}
+public record GuestOffer(BidKind kind, long cents, int count, boolean onlyRepeat, String currency) {}

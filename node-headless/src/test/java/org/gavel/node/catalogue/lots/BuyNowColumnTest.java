@@ -76,7 +76,7 @@ class BuyNowColumnTest {
                 .anyMatch(note -> note.startsWith("'Buy now?' was left out"));
         assertThat(read("Item,Start,Bin~Kite,$8,$30").lots().get(0).buyNowCents())
                 .isEqualTo(3_000);
-        LotsFile.Hints chosen = new LotsFile.Hints(null, null, (char) 0, Map.of("Bin", Meaning.BUY_NOW));
+        LotsFile.Hints chosen = LotsFile.Hints.of(null, null, (char) 0, Map.of("Bin", Meaning.BUY_NOW));
         assertThat(LotsFile.read(file("list.csv", "Item,Start,Bin~Kite,8,30"), chosen)
                         .lots())
                 .extracting(Lot::buyNowCents)

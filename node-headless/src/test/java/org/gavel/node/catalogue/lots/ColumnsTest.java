@@ -29,7 +29,7 @@ class ColumnsTest {
     }
 
     private LotList read(String rows, Map<String, Meaning> columns) throws IOException, LotsFileException {
-        return LotsFile.read(file(rows), new LotsFile.Hints(null, null, (char) 0, columns));
+        return LotsFile.read(file(rows), LotsFile.Hints.of(null, null, (char) 0, columns));
     }
 
     private static String summary(LotList list) {
@@ -182,7 +182,7 @@ class ColumnsTest {
 
         assertThatThrownBy(() -> LotsFile.read(file, LotsFile.Hints.NONE))
                 .hasMessageContaining("could be the list: 'Hall', 'Foyer';");
-        LotList foyer = LotsFile.read(file, new LotsFile.Hints("Foyer", null, (char) 0));
+        LotList foyer = LotsFile.read(file, LotsFile.Hints.of("Foyer", null, (char) 0, Map.of()));
         assertThat(summary(foyer)).isEqualTo("1 Foyer clock 800");
         assertThat(foyer.report()).contains("sheet: Foyer (not read: Helpers, Hall)");
     }

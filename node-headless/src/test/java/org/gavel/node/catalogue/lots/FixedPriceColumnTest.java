@@ -61,7 +61,7 @@ class FixedPriceColumnTest {
 
     @Test
     void shouldNameEachContradiction() {
-        LotsFile.Hints chosen = new LotsFile.Hints(null, null, (char) 0, Map.of("Fixed price", Meaning.FIXED_PRICE));
+        LotsFile.Hints chosen = LotsFile.Hints.of(null, null, (char) 0, Map.of("Fixed price", Meaning.FIXED_PRICE));
         assertThatThrownBy(() -> LotsFile.read(
                         file(
                                 "Item,Start,Reserve,Fixed price,Qty~Oak,,9,5,3~Elm,2,,5,3~Ash,,,5,0~Fir,,,5,2.5~Yew,5,,5,1"),
@@ -184,7 +184,7 @@ class FixedPriceColumnTest {
     void shouldAcceptItsOwnAdviceOnTwoColumnsForOnePrice(String rows, String header, Meaning meaning) throws Exception {
         assertThatThrownBy(() -> read(rows)).hasMessageContaining(header + "=" + meaning.words());
 
-        LotsFile.Hints chosen = new LotsFile.Hints(null, null, (char) 0, Map.of(header, meaning));
+        LotsFile.Hints chosen = LotsFile.Hints.of(null, null, (char) 0, Map.of(header, meaning));
         assertThat(LotsFile.read(file(rows), chosen).reading().has(meaning)).isTrue();
     }
 
@@ -193,7 +193,7 @@ class FixedPriceColumnTest {
             strings = {"Item,Ticket price,Fixed price~Supper,25,30", "Item,Ticket price,Seat price~Supper,25,~Show,,30"
             })
     void shouldNotDropAFixedPriceBecauseAnotherWasChosen(String rows) {
-        LotsFile.Hints chosen = new LotsFile.Hints(null, null, (char) 0, Map.of("Ticket price", Meaning.FIXED_PRICE));
+        LotsFile.Hints chosen = LotsFile.Hints.of(null, null, (char) 0, Map.of("Ticket price", Meaning.FIXED_PRICE));
 
         assertThatThrownBy(() -> LotsFile.read(file(rows), chosen)).hasMessageContaining("is named as a price");
     }
@@ -238,7 +238,7 @@ class FixedPriceColumnTest {
 
     @Test
     void shouldLeaveOutAPriceWhenTheUserSaysSo() throws Exception {
-        LotsFile.Hints chosen = new LotsFile.Hints(null, null, (char) 0, Map.of("Ticket price", Meaning.IGNORE));
+        LotsFile.Hints chosen = LotsFile.Hints.of(null, null, (char) 0, Map.of("Ticket price", Meaning.IGNORE));
 
         assertThat(LotsFile.read(file("Item,Start,Ticket price~Opera for two,40,85"), chosen)
                         .lots())

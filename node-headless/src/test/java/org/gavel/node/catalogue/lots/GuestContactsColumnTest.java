@@ -20,7 +20,7 @@ class GuestContactsColumnTest {
 
     private GuestList read(String rows, Map<String, Meaning> columns) throws IOException, LotsFileException {
         Path file = Files.writeString(folder.resolve("guests.csv"), rows.replace('~', '\n'));
-        return LotsFile.readGuests(file, new LotsFile.Hints(null, null, (char) 0, columns));
+        return LotsFile.readGuests(file, LotsFile.Hints.of(null, null, (char) 0, columns));
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.gavel.node.catalogue.ItemsFile;
 import org.gavel.node.catalogue.lots.LotsFile.Hints;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class ListEncodingsTest {
     }
 
     private static Hints in(String encoding) {
-        return new Hints(null, Charset.forName(encoding), (char) 0);
+        return Hints.of(null, Charset.forName(encoding), (char) 0, Map.of());
     }
 
     /** Statistical detectors take several of these for another code page, even in UTF-8. */

@@ -135,7 +135,7 @@ class ListLanguagesTest {
                                 file("No;First name;Last name;Ad;CEP\n7;Ida;Berg;Half page;01310-100"),
                                 LotsFile.Hints.NONE)
                         .guests())
-                .containsExactly(new GuestList.Guest(7, "Ida Berg", 2));
+                .containsExactly(new GuestList.Guest(7, "Ida Berg", 2, GuestContact.NONE));
     }
 
     @ParameterizedTest
@@ -143,7 +143,7 @@ class ListLanguagesTest {
     void shouldReadOtherDigitsAndLeaveTextsAlone(String number) throws Exception {
         assertThat(LotsFile.readGuests(file("No;Name\n" + number + ";Ida"), LotsFile.Hints.NONE)
                         .guests())
-                .containsExactly(new GuestList.Guest(501, "Ida", 2));
+                .containsExactly(new GuestList.Guest(501, "Ida", 2, GuestContact.NONE));
         Path list = file("No;Title;Fixed price;Quantity;Category\n@;Jeans @;@ each;@;n/a".replace("@", number));
         assertThat(LotsFile.read(list, LotsFile.Hints.NONE).lots())
                 .extracting(

@@ -19,6 +19,6 @@ final class ListedLots {
             int row) {
         LotTexts texts =
                 LotTexts.of(title, description).with(LotField.SELLER, seller).with(LotField.PHOTO, photo);
-        return new Lot(number, texts, startCents, stepCents, reserveCents, row, null);
+        return new Lot(number, texts, startCents, stepCents, reserveCents, row, null, null, null, null);
     }
 }

@@ -105,7 +105,7 @@ class LotsFileTest {
         String open = "lot;title;price\n1;A;1.250\n2;B;40\n";
 
         assertRefused(open, "row 2, price", "can mean 1250 or 1.250");
-        assertThat(read(open, StandardCharsets.UTF_8, new LotsFile.Hints(null, null, ','))
+        assertThat(read(open, StandardCharsets.UTF_8, LotsFile.Hints.of(null, null, ',', Map.of()))
                         .lots()
                         .get(0)
                         .startPriceCents())
@@ -164,7 +164,7 @@ class LotsFileTest {
                 .containsExactly(
                         ListedLots.lot("1", "Sextant", null, 22_000L, null, 150_075L, null, null, 4),
                         ListedLots.lot("2b", "Clock", null, 18_050L, null, null, null, null, 5));
-        assertThatThrownBy(() -> LotsFile.read(file, new LotsFile.Hints("Lost", null, (char) 0)))
+        assertThatThrownBy(() -> LotsFile.read(file, LotsFile.Hints.of("Lost", null, (char) 0, Map.of())))
                 .message()
                 .contains("no sheet 'Lost'", "Notes, Lots");
     }
@@ -174,7 +174,7 @@ class LotsFileTest {
     void shouldSkipTheByteOrderMarkOfAGivenEncoding(String name) throws IOException, LotsFileException {
         Charset charset = Charset.forName(name);
 
-        assertThat(read("\uFEFFsep=;\nlot;title\n7;Kite", charset, new LotsFile.Hints(null, charset, (char) 0))
+        assertThat(read("\uFEFFsep=;\nlot;title\n7;Kite", charset, LotsFile.Hints.of(null, charset, (char) 0, Map.of()))
                         .notes())
                 .containsExactly("1 lot has no start price");
     }
@@ -186,7 +186,7 @@ class LotsFileTest {
         String word = list.split("[;,]")[0];
         assertRefused(list, "begins with '" + word + "', '", "--column \"" + word + "=title\"", "--column \"A=title\"");
 
-        LotsFile.Hints advised = new LotsFile.Hints(null, null, (char) 0, Map.of(word, Meaning.TITLE));
+        LotsFile.Hints advised = LotsFile.Hints.of(null, null, (char) 0, Map.of(word, Meaning.TITLE));
         assertThat(read(list, StandardCharsets.UTF_8, advised).lots())
                 .extracting(Lot::title)
                 .containsExactly("Fahrrad", "Torte");

@@ -47,11 +47,11 @@ class OpenQuestionsTest {
     void shouldReadTheColumnOnceItIsNamedOrIgnored() throws Exception {
         Path file = file("Lot;Title;Start price;Reserv~1;Quilt;50;500");
 
-        assertThat(LotsFile.read(file, new Hints(null, null, (char) 0, Map.of("Reserv", Meaning.RESERVE)))
+        assertThat(LotsFile.read(file, Hints.of(null, null, (char) 0, Map.of("Reserv", Meaning.RESERVE)))
                         .lots())
                 .extracting(Lot::reserveCents)
                 .containsExactly(50_000L);
-        assertThat(LotsFile.read(file, new Hints(null, null, (char) 0, Map.of("Reserv", Meaning.IGNORE)))
+        assertThat(LotsFile.read(file, Hints.of(null, null, (char) 0, Map.of("Reserv", Meaning.IGNORE)))
                         .lots())
                 .extracting(Lot::reserveCents)
                 .containsOnlyNulls();

@@ -3,8 +3,10 @@ package org.gavel.node.catalogue.merge;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.node.catalogue.lots.Reading;
 import org.gavel.node.catalogue.merge.LotChange.Kind;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
@@ -23,13 +25,23 @@ class MergePlanTest {
     }
 
     private static Lot row(String number, String title, String seller) {
-        return new Lot(number, LotTexts.of(title, null).with(LotField.SELLER, seller), 500L, null, null, 2, null);
+        return new Lot(
+                number,
+                LotTexts.of(title, null).with(LotField.SELLER, seller),
+                500L,
+                null,
+                null,
+                2,
+                null,
+                null,
+                null,
+                null);
     }
 
     private static MergePlan plan(Lot row, LotInfo... lots) {
         SaleInfo sale = new SaleInfo(
                 "sale-1", "Sale", "silent", "running", 1, 0, null, 0, "", List.of(), "", List.of(lots), List.of());
-        return MergePlan.of(sale, new LotList(List.of(row), List.of()), Money::format);
+        return MergePlan.of(sale, new LotList(List.of(row), List.of(), Reading.NONE, "", Map.of()), Money::format);
     }
 
     @ParameterizedTest
@@ -88,7 +100,17 @@ class MergePlanTest {
 
     @Test
     void shouldChangeTheCategoryOfALotWithABidWithoutAQuestion() {
-        Lot row = new Lot("1", LotTexts.of("Jam", null).with(LotField.CATEGORY, "Food"), null, null, null, 2, null);
+        Lot row = new Lot(
+                "1",
+                LotTexts.of("Jam", null).with(LotField.CATEGORY, "Food"),
+                null,
+                null,
+                null,
+                2,
+                null,
+                null,
+                null,
+                null);
         MergePlan plan = plan(row, lot("1", "Jam", null, "open", 1));
 
         assertThat(plan.lines()).anyMatch(line -> line.contains("the category becomes 'Food'"));

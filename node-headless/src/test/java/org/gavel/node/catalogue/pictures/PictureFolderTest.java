@@ -28,7 +28,7 @@ class PictureFolderTest {
 
     private static Optional<Path> file(PictureFolder folder, String lot, String photo) {
         return Optional.ofNullable(
-                folder.match(List.of(new PictureTarget.Lot(lot, photo))).get(lot));
+                folder.match(List.of(new PictureTarget.Lot(lot, photo, ""))).get(lot));
     }
 
     @ParameterizedTest
@@ -67,11 +67,11 @@ class PictureFolderTest {
     void shouldExplainWhatDoesNotFit() throws IOException {
         PictureFolder folder = folder("1.jpg", "1.heic", "1 back.jpg", "IMG_7.jpg", "box.png", "notes.txt");
         List<PictureTarget.Lot> lots = List.of(
-                new PictureTarget.Lot("1", null),
-                new PictureTarget.Lot("2", "box.png"),
-                new PictureTarget.Lot("3", "box.png"),
-                new PictureTarget.Lot("4", "vase.jpg"),
-                new PictureTarget.Lot("5", null));
+                new PictureTarget.Lot("1", null, ""),
+                new PictureTarget.Lot("2", "box.png", ""),
+                new PictureTarget.Lot("3", "box.png", ""),
+                new PictureTarget.Lot("4", "vase.jpg", ""),
+                new PictureTarget.Lot("5", null, ""));
 
         PictureMatches matches = PictureMatches.of(folder, new PictureTarget("evening-1", lots, false));
 
@@ -89,13 +89,13 @@ class PictureFolderTest {
     void shouldGiveAFileOnlyToTheLotThatItIsNamedFor() throws IOException {
         PictureFolder folder = folder("2 zoo tickets.png", "04-11-2026 hall.png", "1.10.png", "5.png", "5 vase.png");
         List<PictureTarget.Lot> lots = List.of(
-                new PictureTarget.Lot("1", null),
-                new PictureTarget.Lot("1.10", null),
-                new PictureTarget.Lot("2", null),
-                new PictureTarget.Lot("3", "2 zoo tickets.png"),
-                new PictureTarget.Lot("4", null),
-                new PictureTarget.Lot("5", null),
-                new PictureTarget.Lot("6", "5.png"));
+                new PictureTarget.Lot("1", null, ""),
+                new PictureTarget.Lot("1.10", null, ""),
+                new PictureTarget.Lot("2", null, ""),
+                new PictureTarget.Lot("3", "2 zoo tickets.png", ""),
+                new PictureTarget.Lot("4", null, ""),
+                new PictureTarget.Lot("5", null, ""),
+                new PictureTarget.Lot("6", "5.png", ""));
 
         PictureMatches matches = PictureMatches.of(folder, new PictureTarget("evening-1", lots, false));
 

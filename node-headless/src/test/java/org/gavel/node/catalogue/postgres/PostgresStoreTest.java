@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests what the catalogue's contract leaves out: other programs' rows and views, rival clusters, and outages. */
 @Tag("ci")
 class PostgresStoreTest {
-    private static final Item LAMP = new Item("lamp", "Lamp", null, 4_000, 500, null);
+    private static final Item LAMP = Item.of("lamp", "Lamp", null, 4_000, 500, null);
     private static final ItemClaim OURS = new ItemClaim("lamp", "a1", "lamp-1", "r1");
     private static final ItemClaim THEIRS = new ItemClaim("lamp", "b2", "lamp-1", "r2");
 
@@ -130,7 +130,7 @@ class PostgresStoreTest {
     void shouldOfferARowWithOnlyTheRequiredColumns() throws Exception {
         postgres.execute("INSERT INTO gavel_items (id, title, start_price_cents) VALUES ('vase', 'Vase', 900)");
 
-        assertThat(store.search("", Set.of(), "", 9)).containsExactly(new Item("vase", "Vase", null, 900, 100, null));
+        assertThat(store.search("", Set.of(), "", 9)).containsExactly(Item.of("vase", "Vase", null, 900, 100, null));
     }
 
     @Test
@@ -195,7 +195,7 @@ class PostgresStoreTest {
         assertThat(search("")).containsExactly("1", "10");
         assertThat(search("other twin")).isEmpty();
         assertThat(store.check().invalidRows()).isEqualTo(9);
-        assertThat(store.find("1").orElseThrow().item()).isEqualTo(new Item("1", "Good", null, 1_250, 50, null));
+        assertThat(store.find("1").orElseThrow().item()).isEqualTo(Item.of("1", "Good", null, 1_250, 50, null));
         assertThat(store.find("2")).isEmpty();
         assertThat(store.find("3")).isEmpty();
         assertThat(store.find("lamp")).isEmpty();
@@ -207,7 +207,7 @@ class PostgresStoreTest {
     @Test
     void shouldTreatUsersTextAsText() throws Exception {
         String title = "'); DROP TABLE gavel_items; -- 50%_\\ Äpfel?";
-        store.add(new Item("odd", title, null, 1, 1, null), "o'brien");
+        store.add(Item.of("odd", title, null, 1, 1, null), "o'brien");
         store.add(LAMP, "");
 
         for (String text : List.of("%", "_", "\\", "'", "?", "äPFEL", "drop table", title)) {
@@ -313,7 +313,7 @@ class PostgresStoreTest {
         postgres.execute("ALTER TABLE gavel_items ADD CHECK (start_price_cents > 10)");
 
         String answer = store.once(
-                "r1", inside -> inside.add(LAMP, "") + " " + inside.add(new Item("pin", "Pin", null, 1, 1, null), ""));
+                "r1", inside -> inside.add(LAMP, "") + " " + inside.add(Item.of("pin", "Pin", null, 1, 1, null), ""));
 
         assertThat(answer).isEqualTo("DONE READ_ONLY");
         assertThat(store.once("r1", inside -> "again")).isEqualTo(answer);

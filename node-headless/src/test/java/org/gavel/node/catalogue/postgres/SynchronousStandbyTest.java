@@ -40,7 +40,7 @@ class SynchronousStandbyTest {
         store = new PostgresStore(new PostgresConnector(url, TemporaryPostgres.PASSWORD));
         store.init();
         for (String id : List.of("lamp", "vase")) {
-            store.add(new Item(id, "An item", null, 10_00, 1_00, null), "");
+            store.add(Item.of(id, "An item", null, 10_00, 1_00, null), "");
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import org.gavel.node.cli.Program;
 import org.gavel.node.server.state.event.EventStateCommand;
+import org.gavel.node.server.state.event.KeptPaddles;
 import org.gavel.node.server.state.event.WebChange;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.EndMaximums;
@@ -92,7 +93,7 @@ class LogSecretsTest {
                 web(new WebChange.Block(7, true)),
                 web(new WebChange.Block(7, false)),
                 web(new WebChange.SignOut(7)),
-                web(new WebChange.Announce(new WebAddress(new Uid(1), 1, "http://127.0.0.1:8080"))),
+                web(new WebChange.Announce(new WebAddress(new Uid(1), 1, "http://127.0.0.1:8080"), "")),
                 web(new WebChange.Pictures(List.of(new LotPicture("evening-1", "12", "")))));
 
         assertThat(entries())
@@ -122,11 +123,11 @@ class LogSecretsTest {
     }
 
     private static RelayedBid relayed(BidKind kind, long cents) {
-        return new RelayedBid(GUEST, "Zoë", 501, 1, kind, "12", cents);
+        return new RelayedBid(GUEST, "Zoë", 501, 1, kind, "12", cents, 1);
     }
 
     private static byte[] web(WebChange change) {
-        return new EventStateCommand.Web("request", change).toBytes();
+        return new EventStateCommand.Web("request", change, KeptPaddles.ENTERED).toBytes();
     }
 
     private void store(Uid client, byte[]... bodies) throws IOException {

@@ -14,7 +14,7 @@ class BidConfirmationCommandTest {
     @BeforeEach
     void useATerminal() {
         program.interactive = true;
-        program.house.quote = new Quote(45_000, 50_000, false);
+        program.house.quote = new Quote(45_000, 50_000, false, null, null);
     }
 
     @Test
@@ -30,7 +30,7 @@ class BidConfirmationCommandTest {
 
     @Test
     void shouldAskTheHighBidderBeforeRaisingTheirOwnBid() {
-        program.house.quote = new Quote(45_000, 50_000, true);
+        program.house.quote = new Quote(45_000, 50_000, true, null, null);
         assertThat(program.run("bid", "lamp-3", "500")).as("walked away").isEqualTo(4);
         assertThat(program.err.get(0)).contains("You are already the high bidder at 450.00");
         assertThat(program.house.asked).isEmpty();
@@ -45,7 +45,7 @@ class BidConfirmationCommandTest {
 
     @Test
     void shouldNeverAskAScript() {
-        program.house.quote = new Quote(45_000, 50_000, true);
+        program.house.quote = new Quote(45_000, 50_000, true, null, null);
         program.interactive = false;
         assertThat(program.run("bid", "lamp-3", "99999999")).as("in a pipe").isZero();
         program.interactive = true;

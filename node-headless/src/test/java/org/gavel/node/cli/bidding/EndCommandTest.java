@@ -28,7 +28,7 @@ class EndCommandTest {
     }
 
     private void startForTheHouse(String item) {
-        world.newClient("house").client().start(new StartRequest(item, 3_600_000, null, null, null, true));
+        world.newClient("house").client().start(new StartRequest(item, 3_600_000, null, null, null, true, null));
         world.run(3_000);
     }
 

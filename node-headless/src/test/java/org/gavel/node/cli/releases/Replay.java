@@ -53,7 +53,8 @@ final class Replay extends ScriptRunner {
                 usual.extendWindowMs(),
                 usual.items(),
                 usual.lasting(),
-                usual.recentEvents());
+                usual.recentEvents(),
+                null);
         World world = new World(1, settings).startNodes(size);
         SimulatedHouse house = new SimulatedHouse(world);
         opener = options -> {

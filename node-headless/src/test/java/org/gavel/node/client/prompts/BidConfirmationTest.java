@@ -14,7 +14,10 @@ class BidConfirmationTest {
     @CsvSource({"50000,45000,50000", "500000,45000,50000", "49999,45000,50000", "1000,0,1", "900000,45000,-1"})
     void shouldNotAskBeforeAnOrdinaryBid(long amountCents, long priceCents, long minimumCents) {
         assertThat(BidConfirmation.before(
-                        BidKind.BID, amountCents, new Quote(priceCents, minimumCents, false), Money::format))
+                        BidKind.BID,
+                        amountCents,
+                        new Quote(priceCents, minimumCents, false, null, null),
+                        Money::format))
                 .isEmpty();
     }
 
@@ -22,7 +25,7 @@ class BidConfirmationTest {
     @CsvSource({"500001,45000,50000", "9999999900,45000,50000", "1001,0,1", Money.AMOUNT_CENTS_MAX + ",0,1"})
     void shouldAskBeforeMoreThanTenTimesTheAskingPrice(long amountCents, long priceCents, long minimumCents) {
         BidConfirmation caution = BidConfirmation.before(
-                        BidKind.BID, amountCents, new Quote(priceCents, minimumCents, false), Money::format)
+                        BidKind.BID, amountCents, new Quote(priceCents, minimumCents, false, null, null), Money::format)
                 .orElseThrow();
         assertThat(caution.risk())
                 .startsWith(Money.format(amountCents))
@@ -59,14 +62,17 @@ class BidConfirmationTest {
 
     @Test
     void shouldAskTheHighBidderBeforeRaisingTheirOwnBid() {
-        assertThat(BidConfirmation.before(BidKind.BID, 13_000, new Quote(12_500, 13_000, true), Money::format)
+        assertThat(BidConfirmation.before(
+                                BidKind.BID, 13_000, new Quote(12_500, 13_000, true, null, null), Money::format)
                         .orElseThrow()
                         .risk())
                 .isEqualTo("You are already the high bidder at 125.00. This raises your own bid.");
-        assertThat(BidConfirmation.before(BidKind.BID, 12_999, new Quote(12_500, 13_000, true), Money::format))
+        assertThat(BidConfirmation.before(
+                        BidKind.BID, 12_999, new Quote(12_500, 13_000, true, null, null), Money::format))
                 .as("rejected anyway")
                 .isEmpty();
-        assertThat(BidConfirmation.before(BidKind.BID, 1_300_001, new Quote(12_500, 13_000, true), Money::format)
+        assertThat(BidConfirmation.before(
+                                BidKind.BID, 1_300_001, new Quote(12_500, 13_000, true, null, null), Money::format)
                         .orElseThrow()
                         .risk())
                 .contains("You are already the high bidder")

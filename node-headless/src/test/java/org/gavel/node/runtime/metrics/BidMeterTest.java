@@ -21,7 +21,7 @@ class BidMeterTest {
 
     private void commit(String type, Outcome.Result result, long cents, long atMs) {
         meter.onAccepted();
-        Outcome outcome = new Outcome(
+        Outcome outcome = Outcome.of(
                 type,
                 result,
                 ANNA,

@@ -60,7 +60,7 @@ class EntrySummariesTest {
             NodeStatus status = MonitorJson.readStatus(TraceJson.write(node.status()));
             assertThat(status.auction().entries())
                     .hasSameSizeAs(status.auction().tail())
-                    .endsWith(new EntrySummary("bid", 9_000L), EntrySummary.REJECTED);
+                    .endsWith(new EntrySummary("bid", 9_000L, null), EntrySummary.REJECTED);
         }
     }
 
@@ -96,7 +96,7 @@ class EntrySummariesTest {
         assertThat(log.earlier())
                 .hasSizeLessThan(4)
                 .extracting(LogLine::summary)
-                .contains(new EntrySummary("bid", 9_000L));
+                .contains(new EntrySummary("bid", 9_000L, null));
         assertThat(Stream.concat(page(0).stream(), page(LogPage.ENTRIES).stream())
                         .map(LogLine::index))
                 .hasSizeGreaterThan(LogPage.ENTRIES)

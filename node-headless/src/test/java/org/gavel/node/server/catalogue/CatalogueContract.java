@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The behaviour that every {@link Catalogue} has. A subclass supplies one that is empty at the start of each test. */
 public abstract class CatalogueContract {
-    private static final ItemEdit RENAME = new ItemEdit("Renamed", null, null, null, null, false);
+    private static final ItemEdit RENAME = new ItemEdit("Renamed", null, null, null, null, false, null, false, null);
 
     private long requests;
 
@@ -42,7 +42,7 @@ public abstract class CatalogueContract {
     }
 
     private static NewItem titled(String title) {
-        return new NewItem(null, title, null, 10_00, 1_00, null);
+        return new NewItem(null, title, null, 10_00, 1_00, null, null, null);
     }
 
     private static List<Item> items(String... ids) {
@@ -53,7 +53,8 @@ public abstract class CatalogueContract {
     void shouldRememberWhoHasAddedAnItem() {
         await(catalogue().add(user("key"), titled("Vase")));
         await(catalogue().importAll(operator(), items("urn")));
-        await(catalogue().edit(operator(), "vase", new ItemEdit("Jug", null, null, null, null, false)));
+        await(catalogue()
+                .edit(operator(), "vase", new ItemEdit("Jug", null, null, null, null, false, null, false, null)));
 
         assertThat(await(catalogue().sellers(List.of("urn", "vase", "unknown"))))
                 .isEqualTo(Map.of("vase", "key", "urn", new Uid(7).toString()));
@@ -86,7 +87,7 @@ public abstract class CatalogueContract {
 
     @Test
     protected void shouldKeepEveryFieldOfAnItem() {
-        NewItem item = new NewItem("vase", "Zoë's \"vase\"; --", "Two\nlines, 花瓶", 12_34, 50, 99_00L);
+        NewItem item = new NewItem("vase", "Zoë's \"vase\"; --", "Two\nlines, 花瓶", 12_34, 50, 99_00L, null, null);
         assertThat(await(catalogue().add(operator(), item))).isEqualTo("vase");
         assertThat(find("vase")).isEqualTo(item.withId("vase"));
         assertThat(await(catalogue().search(ItemQuery.ALL)))
@@ -97,18 +98,25 @@ public abstract class CatalogueContract {
 
     @Test
     protected void shouldKeepTheBuyNowPriceAtOrAboveTheOtherPrices() {
-        NewItem item = new NewItem("vase", "Vase", null, 10_00, 1_00, 20_00L, 30_00L);
+        NewItem item = new NewItem("vase", "Vase", null, 10_00, 1_00, 20_00L, 30_00L, null);
         await(catalogue().add(operator(), item));
-        await(catalogue().edit(operator(), "vase", new ItemEdit(null, null, 30_00L, null, null, false)));
+        await(catalogue()
+                .edit(operator(), "vase", new ItemEdit(null, null, 30_00L, null, null, false, null, false, null)));
         assertThat(find("vase").buyNowCents()).isEqualTo(30_00);
 
-        assertThat(refusal(catalogue().edit(operator(), "vase", new ItemEdit(null, null, null, null, 30_01L, false))))
+        assertThat(refusal(catalogue()
+                        .edit(
+                                operator(),
+                                "vase",
+                                new ItemEdit(null, null, null, null, 30_01L, false, null, false, null))))
                 .contains("the buy-now price of 30.00 is below the reserve of 30.01");
         assertThat(find("vase").reserveCents()).isEqualTo(20_00);
 
-        await(catalogue().edit(operator(), "vase", new ItemEdit(null, null, null, null, null, false, 45_00L, false)));
+        await(catalogue()
+                .edit(operator(), "vase", new ItemEdit(null, null, null, null, null, false, 45_00L, false, null)));
         assertThat(find("vase").buyNowCents()).isEqualTo(45_00);
-        await(catalogue().edit(operator(), "vase", new ItemEdit(null, null, null, null, null, false, null, true)));
+        await(catalogue()
+                .edit(operator(), "vase", new ItemEdit(null, null, null, null, null, false, null, true, null)));
         assertThat(find("vase").buyNowCents()).isNull();
     }
 
@@ -126,12 +134,15 @@ public abstract class CatalogueContract {
 
     @Test
     protected void shouldEditOnlyTheGivenFields() {
-        await(catalogue().add(operator(), new NewItem("vase", "Vase", "Blue", 10_00, 1_00, 20_00L)));
-        await(catalogue().edit(operator(), "vase", new ItemEdit(null, null, 15_00L, null, null, false)));
-        assertThat(find("vase")).isEqualTo(new Item("vase", "Vase", "Blue", 15_00, 1_00, 20_00L));
-        await(catalogue().edit(operator(), "vase", new ItemEdit("Urn", "", null, 2_00L, null, true)));
-        assertThat(find("vase")).isEqualTo(new Item("vase", "Urn", null, 15_00, 2_00, null));
-        assertThat(refusal(catalogue().edit(operator(), "vase", new ItemEdit(" ", null, null, null, null, false))))
+        await(catalogue().add(operator(), new NewItem("vase", "Vase", "Blue", 10_00, 1_00, 20_00L, null, null)));
+        await(catalogue()
+                .edit(operator(), "vase", new ItemEdit(null, null, 15_00L, null, null, false, null, false, null)));
+        assertThat(find("vase")).isEqualTo(Item.of("vase", "Vase", "Blue", 15_00, 1_00, 20_00L));
+        await(catalogue()
+                .edit(operator(), "vase", new ItemEdit("Urn", "", null, 2_00L, null, true, null, false, null)));
+        assertThat(find("vase")).isEqualTo(Item.of("vase", "Urn", null, 15_00, 2_00, null));
+        assertThat(refusal(catalogue()
+                        .edit(operator(), "vase", new ItemEdit(" ", null, null, null, null, false, null, false, null))))
                 .contains("title is blank");
         assertThat(refusal(catalogue().edit(operator(), "other", RENAME))).startsWith("there is no item 'other'");
         assertThat(refusal(catalogue().remove(operator(), "other"))).startsWith("there is no item 'other'");
@@ -171,10 +182,10 @@ public abstract class CatalogueContract {
 
     @Test
     protected void shouldSearchIdTitleAndDescriptionIgnoringCase() {
-        await(catalogue().add(operator(), new NewItem("oak-1", "Table", null, 1, 1, null)));
-        await(catalogue().add(operator(), new NewItem("b", "Old OAK chair", "100% wood", 1, 1, null)));
-        await(catalogue().add(operator(), new NewItem("c", "Ölbild", "In an Oak frame", 1, 1, null)));
-        await(catalogue().add(operator(), new NewItem("d", "Lamp", "Mark a_b\\c", 1, 1, null)));
+        await(catalogue().add(operator(), new NewItem("oak-1", "Table", null, 1, 1, null, null, null)));
+        await(catalogue().add(operator(), new NewItem("b", "Old OAK chair", "100% wood", 1, 1, null, null, null)));
+        await(catalogue().add(operator(), new NewItem("c", "Ölbild", "In an Oak frame", 1, 1, null, null, null)));
+        await(catalogue().add(operator(), new NewItem("d", "Lamp", "Mark a_b\\c", 1, 1, null, null, null)));
         assertThat(search("oAk")).containsExactlyInAnyOrder("oak-1", "b", "c");
         assertThat(search("ölBILD")).containsExactly("c");
         assertThat(search("%")).containsExactly("b");

@@ -43,7 +43,7 @@ class CorrectedResultsTest {
                 world,
                 seed,
                 ITEMS.stream()
-                        .map(id -> new Item(id, "An item", null, 10_00, 1_00, null))
+                        .map(id -> Item.of(id, "An item", null, 10_00, 1_00, null))
                         .toList());
         world.connect(database::executor);
         world.startNodes(6);

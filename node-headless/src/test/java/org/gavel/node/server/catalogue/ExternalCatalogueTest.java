@@ -41,7 +41,7 @@ class ExternalCatalogueTest {
     private final SimulatedClient bidder = world.newClient("Berta");
 
     private static Item item(String id) {
-        return new Item(id, "An item", null, 10_00, 1_00, null);
+        return Item.of(id, "An item", null, 10_00, 1_00, null);
     }
 
     private DatabaseCheck startCluster() {
@@ -239,7 +239,7 @@ class ExternalCatalogueTest {
     @Test
     void shouldReportAnInvalidRowAndRefuseToAuctionIt() {
         startCluster();
-        tables.add(new Item("bad", "Bad", null, -1, 1, null), "");
+        tables.add(Item.of("bad", "Bad", null, -1, 1, null), "");
         world.run(2 * ExternalCatalogue.CHECK_MS);
         assertThat(status().invalidRowCount()).isEqualTo(1);
         assertThat(status().invalidRows()).singleElement().asString().contains("bad", "negative");

@@ -22,7 +22,7 @@ class AuctionMachineTest {
     }
 
     private void open() {
-        Item item = new Item("lamp", "Lamp", null, 40_00, 5_00, null);
+        Item item = Item.of("lamp", "Lamp", null, 40_00, 5_00, null);
         machine.apply(entry(LogEntry.Kind.COMMAND, 0, Uid.NOBODY, AuctionCommand.open(new AuctionTerms("lamp-1", item, new Uid(1), "s", 1_000, 0))));
     }
 

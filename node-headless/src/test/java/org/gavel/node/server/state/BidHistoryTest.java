@@ -239,7 +239,7 @@ class BidHistoryTest {
     @Test
     void shouldRefuseARemovalForAPaddleThatTwoBiddersHold() {
         sale.bid(503, 40);
-        sale.apply(new Uid(2), new RelayedBid(new Uid(3), "Bernd", 503, 1, BidKind.BID, "1", 50_00).toBytes());
+        sale.apply(new Uid(2), new RelayedBid(new Uid(3), "Bernd", 503, 1, BidKind.BID, "1", 50_00, 1).toBytes());
 
         assertThatThrownBy(() -> sale.machine.state().previewRemoval(503))
                 .hasMessageContaining("two bidders have paddle 503");

@@ -36,7 +36,7 @@ class BuiltInCatalogueTest extends CatalogueContract {
     @BeforeEach
     void startEmpty() {
         lab.install(RingLab.ring(5));
-        lab.say(new ItemCommand.Catalogue(List.of()));
+        lab.say(ItemCommand.Catalogue.of(List.of()));
     }
 
     @AfterEach
@@ -76,13 +76,13 @@ class BuiltInCatalogueTest extends CatalogueContract {
     @Override
     protected void endAuction(String itemId, boolean sold) {
         String auctionId = lab.state.items().item(itemId).orElseThrow().auctionId();
-        lab.say(new DirectoryCommand.Settle(auctionId, RingLab.closed(sold)));
+        lab.say(new DirectoryCommand.Settle(auctionId, RingLab.closed(sold), ""));
         lab.say(new DirectoryCommand.Freed(auctionId));
     }
 
     private ImportResult importLots(int from, int count) {
         List<Item> lots = IntStream.range(from, from + count)
-                .mapToObj(i -> new Item("lot" + i, "Lot", null, 1, 1, null))
+                .mapToObj(i -> Item.of("lot" + i, "Lot", null, 1, 1, null))
                 .toList();
         return await(catalogue.importAll(new Author("import" + ++requests, "", new Uid(7)), lots));
     }
@@ -122,7 +122,7 @@ class BuiltInCatalogueTest extends CatalogueContract {
 
     @Test
     void shouldKeepAnEmptyCatalogueUnlessAnOlderVersionWroteIt() {
-        RingCommand samples = new ItemCommand.Catalogue(ItemCatalogue.samples().items());
+        RingCommand samples = ItemCommand.Catalogue.of(ItemCatalogue.samples().items());
         assertThat(lab.say(samples).accepted()).isFalse();
         RingLab old = new RingLab();
         old.say("{\"type\":\"catalogue\",\"items\":[]}".getBytes(StandardCharsets.UTF_8));

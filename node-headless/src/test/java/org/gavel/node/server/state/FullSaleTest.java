@@ -79,7 +79,7 @@ class FullSaleTest {
             int paddle = SaleWord.FIRST_OWN_PADDLE + i;
             String lot = "lot-" + i % auctioned;
             long cents = Money.AMOUNT_CENTS_MAX / 2 + i * 1_00L;
-            accept(CLERK, 0, new RelayedBid(new Uid(paddle), NAME, paddle, i, BidKind.BID, lot, cents).toBytes());
+            accept(CLERK, 0, new RelayedBid(new Uid(paddle), NAME, paddle, i, BidKind.BID, lot, cents, 1).toBytes());
         }
         for (int paddle = 1; paddle < SaleWord.FIRST_OWN_PADDLE; paddle++) {
             accept(CLERK, 0, SaleWord.paddle(paddle, NAME).toBytes());
@@ -95,7 +95,7 @@ class FullSaleTest {
         }
 
         assertThat(SaleRecord.of(sale.resultJson()).length()).isBetween(1_000_000, DirectoryEntry.RECORD_CHARS_MAX);
-        assertThat(new DirectoryCommand.Settle("fair-1", sale.resultJson()).toBytes().length)
+        assertThat(new DirectoryCommand.Settle("fair-1", sale.resultJson(), "").toBytes().length)
                 .isLessThan(MessageCodec.MESSAGE_BYTES_MAX);
     }
 }

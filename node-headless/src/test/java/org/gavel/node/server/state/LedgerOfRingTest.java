@@ -43,7 +43,7 @@ class LedgerOfRingTest {
     void shouldRecogniseARepeatedEntryAfterItsAnswerWasForgotten() {
         enter("r1", new Change.Title("Fair"));
         for (int i = 0; i < RequestAnswers.KEPT_MAX; i++) {
-            lab.say(new ClusterCommand.Refuse("other" + i, "no"));
+            lab.say(ClusterCommand.Refuse.because("other" + i, "no"));
         }
         RingOutcome again = enter("r1", new Change.Title("Fair"));
         assertThat(again.accepted() && again.repeat()).isTrue();
@@ -54,9 +54,9 @@ class LedgerOfRingTest {
     void shouldRestoreEverythingFromASnapshot() throws MalformedException {
         enter("r1", new Change.Title("Fair"));
         desk("r2", "evening-1", CheckoutDesk.Action.CLOSE_DESK, CLARA);
-        lab.say(new EventStateCommand.Paddle("r3", CLARA));
-        lab.say(new EventStateCommand.Paddle("r4", DORA));
-        lab.say(new EventStateCommand.Paddle("r5", CLARA));
+        lab.say(new EventStateCommand.Paddle("r3", CLARA, KeptPaddles.ENTERED));
+        lab.say(new EventStateCommand.Paddle("r4", DORA, KeptPaddles.ENTERED));
+        lab.say(new EventStateCommand.Paddle("r5", CLARA, KeptPaddles.ENTERED));
 
         RingState restored = new RingState();
         restored.restore(ring.snapshot());
@@ -130,7 +130,7 @@ class LedgerOfRingTest {
         lab.say(ofFormat18.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
         RingState restored = new RingState();
         restored.restore(ring.snapshot());
-        restored.apply(new EventStateCommand.Paddle("r4", DORA).toBytes());
+        restored.apply(new EventStateCommand.Paddle("r4", DORA, KeptPaddles.ENTERED).toBytes());
 
         assertThat(restored.event().paddles().of(CLARA)).hasValue(501);
         assertThat(restored.event().paddles().of(DORA)).hasValue(504);
@@ -144,7 +144,7 @@ class LedgerOfRingTest {
         assertThat(stored).asString(StandardCharsets.UTF_8).doesNotContain("reserveListed");
 
         lab.say(stored);
-        lab.say(new EventStateCommand.Paddle("r3", DORA));
+        lab.say(new EventStateCommand.Paddle("r3", DORA, KeptPaddles.ENTERED));
         RingState restored = new RingState();
         restored.restore(ring.snapshot());
 

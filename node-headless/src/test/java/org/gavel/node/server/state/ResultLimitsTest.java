@@ -45,8 +45,10 @@ class ResultLimitsTest {
                 60_000,
                 null,
                 null,
-                Item.ofSale(name, name, terms));
-        return new DirectoryCommand.Claim(start, claim.members(), claim.acceptors());
+                Item.ofSale(name, name, terms),
+                null,
+                "");
+        return new DirectoryCommand.Claim(start, claim.members(), claim.acceptors(), true);
     }
 
     private static DirectoryCommand.Claim ofOldLog(DirectoryCommand.Claim claim) {
@@ -57,7 +59,7 @@ class ResultLimitsTest {
         RingOutcome claimed = lab.say(claim);
         assertThat(claimed.accepted()).as(claimed.reason()).isTrue();
         String result = SaleRecord.with(RingLab.closed(sold), claim.start().sale() == null ? "" : RECORD);
-        assertThat(lab.say(new DirectoryCommand.Settle(claimed.auctionId(), result))
+        assertThat(lab.say(new DirectoryCommand.Settle(claimed.auctionId(), result, ""))
                         .accepted())
                 .isTrue();
         lab.say(new DirectoryCommand.Freed(claimed.auctionId()));
@@ -72,7 +74,7 @@ class ResultLimitsTest {
 
     private RingOutcome sellOnPaper(String auctionId) {
         Change change = new Change.Correction(
-                new Hammer(auctionId, "lamp", 0, Uid.NOBODY, 0), Bidder.inTheRoom(auctionId, 13, ""), 80_00L);
+                new Hammer(auctionId, "lamp", 0, Uid.NOBODY, 0), Bidder.inTheRoom(auctionId, 13, ""), 80_00L, null);
         return lab.say(new EventStateCommand.Enter("r" + ++requests, new Uid(1), "clara", 0, "on paper", change));
     }
 

@@ -69,7 +69,7 @@ final class RingLab {
     static RingLab of(int size, ResultLimits limits) {
         RingLab lab = new RingLab(limits);
         lab.install(ring(size));
-        lab.say(new ItemCommand.Catalogue(ItemCatalogue.samples().items()));
+        lab.say(ItemCommand.Catalogue.of(ItemCatalogue.samples().items()));
         return lab;
     }
 
@@ -99,16 +99,16 @@ final class RingLab {
 
     static DirectoryCommand.Claim claim(String itemId, String requestId, int... nodes) {
         List<Acceptor> acceptors = nodes(nodes).stream().limit(3).map(n -> new Acceptor(n, 500 + n.uid().value())).toList();
-        return new DirectoryCommand.Claim(new DirectoryCommand.Start(itemId, requestId, new Uid(0xc1), "Mika", 60_000, null, null, null), nodes(nodes), acceptors);
+        return new DirectoryCommand.Claim(new DirectoryCommand.Start(itemId, requestId, new Uid(0xc1), "Mika", 60_000, null, null, null, null, ""), nodes(nodes), acceptors, true);
     }
 
     static String closed(boolean sold) {
-        return text(new Outcome("closed", Outcome.Result.ACCEPTED, Uid.NOBODY, "", 0, new Standing(50_00, new Uid(0xa), "Ana", 55_00, 1, 60_000),
+        return text(Outcome.of("closed", Outcome.Result.ACCEPTED, Uid.NOBODY, "", 0, new Standing(50_00, new Uid(0xa), "Ana", 55_00, 1, 60_000),
                 sold, sold ? "" : "reserve"));
     }
 
     static String cancelled() {
-        return text(new Outcome("cancelled", Outcome.Result.ACCEPTED, Uid.NOBODY, "", 0, Standing.NONE, false, "too few copies left"));
+        return text(Outcome.of("cancelled", Outcome.Result.ACCEPTED, Uid.NOBODY, "", 0, Standing.NONE, false, "too few copies left"));
     }
 
     private static String text(Outcome outcome) {

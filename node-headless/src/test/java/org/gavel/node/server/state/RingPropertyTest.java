@@ -119,7 +119,7 @@ class RingPropertyTest {
         int first = 1 + random.nextInt(6);
         switch (random.nextInt(10)) {
             case 0 -> {
-                return new ItemCommand.Catalogue(ItemCatalogue.samples().items()).toBytes();
+                return ItemCommand.Catalogue.of(ItemCatalogue.samples().items()).toBytes();
             }
             case 1, 2, 3 -> {
                 return RingLab.claim(ITEMS[random.nextInt(4)], "r" + random.nextInt(60), first, first + 1, first + 2, first + 3).toBytes();
@@ -136,11 +136,11 @@ class RingPropertyTest {
             }
             case 7 -> {
                 String result = random.nextInt(4) == 0 ? RingLab.cancelled() : RingLab.closed(random.nextInt(6) == 0);
-                return new DirectoryCommand.Settle(auctionId, result).toBytes();
+                return new DirectoryCommand.Settle(auctionId, result, "").toBytes();
             }
             case 8 -> {
                 String requestId = (random.nextBoolean() ? "r" : "x") + random.nextInt(60);
-                return random.nextInt(3) == 0 ? new ClusterCommand.Refuse(requestId, "too few").toBytes()
+                return random.nextInt(3) == 0 ? ClusterCommand.Refuse.because(requestId, "too few").toBytes()
                         : random.nextBoolean() ? new DirectoryCommand.Release(ITEMS[random.nextInt(4)], requestId).toBytes() : new ClusterCommand.Founded().toBytes();
             }
             default -> {

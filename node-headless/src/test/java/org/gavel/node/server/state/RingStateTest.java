@@ -63,7 +63,7 @@ class RingStateTest {
         assertThat(again.accepted() && again.repeat()).isTrue();
         assertThat(again.auctionId()).isEqualTo("lamp-1");
         assertThat(ring.directory().auctions()).hasSize(1);
-        lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(false)));
+        lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(false), ""));
         assertThat(lab.say(RingLab.claim("lamp", "r1", 6, 7, 8, 9)).state()).isEqualTo("finished");
     }
 
@@ -71,7 +71,7 @@ class RingStateTest {
     void shouldNeverSellAnItemTwice() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         assertThat(lab.say(RingLab.claim("lamp", "r2", 6, 7, 8, 9)).reason()).contains("'lamp'").contains("lamp-1");
-        lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true)));
+        lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true), ""));
         assertThat(item("lamp").status()).isEqualTo(ItemStatus.SOLD);
         assertThat(lab.say(RingLab.claim("lamp", "r3", 6, 7, 8, 9)).reason()).contains("was sold in lamp-1");
         assertThat(lab.say(new DirectoryCommand.Release("lamp", "x1")).reason()).contains("a sold item cannot be released");
@@ -83,13 +83,13 @@ class RingStateTest {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         lab.say(new DirectoryCommand.Lapse("lamp-1", "nobody confirmed"));
         assertThat(lab.say(RingLab.claim("lamp", "r2", 6, 7, 8, 9)).auctionId()).isEqualTo("lamp-2");
-        RingOutcome late = lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true)));
+        RingOutcome late = lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true), ""));
         assertThat(late.accepted()).isFalse();
         assertThat(item("lamp").auctionId()).isEqualTo("lamp-2");
         assertThat(item("lamp").status()).isEqualTo(ItemStatus.CLAIMED);
 
         lab.say(new DirectoryCommand.Release("lamp", "x2"));
-        assertThat(lab.say(new DirectoryCommand.Settle("lamp-2", RingLab.closed(true))).accepted()).isFalse();
+        assertThat(lab.say(new DirectoryCommand.Settle("lamp-2", RingLab.closed(true), "")).accepted()).isFalse();
         assertThat(item("lamp").status()).isEqualTo(ItemStatus.AVAILABLE);
     }
 
@@ -97,7 +97,7 @@ class RingStateTest {
     void shouldOfferAnUnsoldItemAgain() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         run("lamp-1", 5);
-        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(false))).state()).isEqualTo("finished");
+        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(false), "")).state()).isEqualTo("finished");
         assertThat(item("lamp").status()).isEqualTo(ItemStatus.AVAILABLE);
         assertThat(lab.say(RingLab.claim("lamp", "r2", 6, 7, 8, 9)).auctionId()).isEqualTo("lamp-2");
     }
@@ -105,9 +105,9 @@ class RingStateTest {
     @Test
     void shouldSettleOnceAndAcceptTheSameResultAgain() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
-        lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true)));
-        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true))).repeat()).isTrue();
-        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(false))).accepted()).isFalse();
+        lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true), ""));
+        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true), "")).repeat()).isTrue();
+        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(false), "")).accepted()).isFalse();
         assertThat(ring.directory().auction("lamp-1").orElseThrow().result()).isEqualTo(RingLab.closed(true));
     }
 
@@ -115,7 +115,7 @@ class RingStateTest {
     void shouldKeepTheItemOfACancelledAuctionUntilAnOperatorReleasesIt() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         run("lamp-1", 5);
-        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.cancelled())).state()).isEqualTo("cancelled");
+        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.cancelled(), "")).state()).isEqualTo("cancelled");
         assertThat(lab.say(RingLab.claim("lamp", "r2", 6, 7, 8, 9)).reason()).contains("lamp-1").contains("operator");
         assertThat(lab.say(new DirectoryCommand.Release("lamp", "x3")).accepted()).isTrue();
         assertThat(item("lamp").status()).isEqualTo(ItemStatus.AVAILABLE);
@@ -137,20 +137,20 @@ class RingStateTest {
 
     @Test
     void shouldRefuseForGoodWhatItHasRefused() throws MalformedException {
-        lab.say(new ClusterCommand.Refuse("r1", "too few nodes"));
+        lab.say(ClusterCommand.Refuse.because("r1", "too few nodes"));
         ring.restore(ring.snapshot());
         assertThat(lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5)).reason()).isEqualTo("too few nodes");
         assertThat(ring.answerTo("r1")).hasValueSatisfying(a -> assertThat(a.accepted()).isFalse());
         assertThat(lab.say(RingLab.claim("lamp", "r2", 2, 3, 4, 5)).accepted()).isTrue();
-        assertThat(lab.say(new ClusterCommand.Refuse("r2", "too few nodes")).auctionId()).as("nor the other way round").isEqualTo("lamp-1");
+        assertThat(lab.say(ClusterCommand.Refuse.because("r2", "too few nodes")).auctionId()).as("nor the other way round").isEqualTo("lamp-1");
     }
 
     @Test
     void shouldForgetTheOldestAnswers() {
-        lab.say(new ClusterCommand.Refuse("r0", "x".repeat(RequestAnswers.REASON_CHARS_MAX + 1)));
+        lab.say(ClusterCommand.Refuse.because("r0", "x".repeat(RequestAnswers.REASON_CHARS_MAX + 1)));
         assertThat(ring.answerTo("r0").orElseThrow().reason()).hasSizeLessThan(100);
         for (int i = 1; i <= RequestAnswers.KEPT_MAX; i++) {
-            lab.say(new ClusterCommand.Refuse("r" + i, "too few nodes"));
+            lab.say(ClusterCommand.Refuse.because("r" + i, "too few nodes"));
         }
         assertThat(ring.answerTo("r0")).isEmpty();
         assertThat(ring.answerTo("r1")).isPresent();
@@ -160,8 +160,8 @@ class RingStateTest {
     void shouldNotTakeAVoidCloseForAResult() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         String early = "{\"type\":\"close\",\"result\":\"void\",\"reason\":\"too early\"}";
-        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", early)).reason()).contains("is not an auction result");
-        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", "{")).accepted()).isFalse();
+        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", early, "")).reason()).contains("is not an auction result");
+        assertThat(lab.say(new DirectoryCommand.Settle("lamp-1", "{", "")).accepted()).isFalse();
         assertThat(ring.directory().auction("lamp-1").orElseThrow().stage()).isEqualTo(AuctionStage.ASSIGNED);
     }
 
@@ -183,11 +183,11 @@ class RingStateTest {
         assertThat(lab.say(RingLab.claim("sofa", "r", 2, 3, 4, 5)).reason()).contains("no item 'sofa'").contains("list");
         DirectoryCommand.Claim good = RingLab.claim("lamp", "r", 2, 3, 4, 5);
         for (DirectoryCommand.Start start : List.of(
-                new DirectoryCommand.Start("lamp", "a", Uid.NOBODY, "x", 0, null, null, null),
-                new DirectoryCommand.Start("lamp", "b", Uid.NOBODY, "x", 1, -1L, null, null),
-                new DirectoryCommand.Start("lamp", "c", Uid.NOBODY, "x", 1, null, -1L, null),
-                new DirectoryCommand.Start("lamp", "d", Uid.NOBODY, "x\u001b", 1, null, null, null))) {
-            RingOutcome outcome = lab.say(new DirectoryCommand.Claim(start, good.members(), good.acceptors()));
+                new DirectoryCommand.Start("lamp", "a", Uid.NOBODY, "x", 0, null, null, null, null, ""),
+                new DirectoryCommand.Start("lamp", "b", Uid.NOBODY, "x", 1, -1L, null, null, null, ""),
+                new DirectoryCommand.Start("lamp", "c", Uid.NOBODY, "x", 1, null, -1L, null, null, ""),
+                new DirectoryCommand.Start("lamp", "d", Uid.NOBODY, "x\u001b", 1, null, null, null, null, ""))) {
+            RingOutcome outcome = lab.say(new DirectoryCommand.Claim(start, good.members(), good.acceptors(), true));
             assertThat(outcome.accepted()).isFalse();
             assertThat(outcome.reason()).isNotEmpty();
         }
@@ -197,8 +197,8 @@ class RingStateTest {
     @Test
     void shouldAuctionAtThePricesOfTheStart() {
         DirectoryCommand.Claim good = RingLab.claim("lamp", "r", 2, 3, 4, 5);
-        DirectoryCommand.Start start = new DirectoryCommand.Start("lamp", "r", new Uid(7), "Mika", 5_000, 1_00L, 9_00L, null);
-        lab.say(new DirectoryCommand.Claim(start, good.members(), good.acceptors()));
+        DirectoryCommand.Start start = new DirectoryCommand.Start("lamp", "r", new Uid(7), "Mika", 5_000, 1_00L, 9_00L, null, null, "");
+        lab.say(new DirectoryCommand.Claim(start, good.members(), good.acceptors(), true));
         Assignment assignment = ring.directory().auction("lamp-1").orElseThrow().assignment();
         assertThat(assignment.item().startPriceCents()).isEqualTo(1_00);
         assertThat(assignment.item().reserveCents()).isEqualTo(9_00L);
@@ -223,7 +223,7 @@ class RingStateTest {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         run("lamp-1", 5);
         assertThat(lab.say(new DirectoryCommand.Freed("lamp-1")).reason()).contains("needed");
-        lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true)));
+        lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true), ""));
         assertThat(ring.duties().dutyOf(new Uid(2))).as("keeps its log until it is freed").isEqualTo(Duty.FOLLOWER);
         assertThat(lab.say(new DirectoryCommand.Freed("lamp-1")).accepted()).isTrue();
         assertThat(lab.say(new DirectoryCommand.Freed("lamp-1")).repeat()).isTrue();
@@ -295,11 +295,11 @@ class RingStateTest {
 
     @Test
     void shouldTakeOnlyTheFirstCatalogue() {
-        Item item = new Item("sofa", "Sofa", null, 1, 1, null);
-        assertThat(lab.say(new ItemCommand.Catalogue(List.of(item))).accepted()).isFalse();
+        Item item = Item.of("sofa", "Sofa", null, 1, 1, null);
+        assertThat(lab.say(ItemCommand.Catalogue.of(List.of(item))).accepted()).isFalse();
         assertThat(ring.items().all()).hasSize(12);
         RingLab fresh = new RingLab();
-        assertThat(fresh.say(new ItemCommand.Catalogue(List.of(item, item))).reason()).contains("already used by an earlier item");
+        assertThat(fresh.say(ItemCommand.Catalogue.of(List.of(item, item))).reason()).contains("already used by an earlier item");
         assertThat(fresh.state.items().hasCatalogue()).isFalse();
     }
 
@@ -361,7 +361,7 @@ class RingStateTest {
         int rounds = OVER_MAX + 5;
         for (int i = 1; i <= rounds; i++) {
             assertThat(lab.say(RingLab.claim("lamp", "r" + i, 2, 3, 4, 5)).auctionId()).isEqualTo("lamp-" + i);
-            lab.say(new DirectoryCommand.Settle("lamp-" + i, RingLab.closed(false)));
+            lab.say(new DirectoryCommand.Settle("lamp-" + i, RingLab.closed(false), ""));
             lab.say(new DirectoryCommand.Freed("lamp-" + i));
         }
         assertThat(ring.directory().auctions()).hasSize(OVER_MAX);
@@ -377,10 +377,10 @@ class RingStateTest {
         lab.say(RingLab.claim("lamp", "long", 2, 3, 4, 5));
         for (int i = 2; i <= OVER_MAX + 5; i++) {
             lab.say(RingLab.claim("globe", "r" + i, 6, 7, 8, 9));
-            lab.say(new DirectoryCommand.Settle("globe-" + i, RingLab.closed(false)));
+            lab.say(new DirectoryCommand.Settle("globe-" + i, RingLab.closed(false), ""));
             lab.say(new DirectoryCommand.Freed("globe-" + i));
         }
-        lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true)));
+        lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true), ""));
         assertThat(ring.directory().auction("lamp-1")).as("settled").isPresent();
         assertThat(lab.say(RingLab.claim("globe", "busy", 5, 6, 7, 8)).reason()).as("its nodes serve it still").contains("lamp-1");
         lab.say(new DirectoryCommand.Freed("lamp-1"));

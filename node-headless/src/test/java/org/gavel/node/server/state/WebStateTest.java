@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.node.server.state.event.EventStateCommand;
+import org.gavel.node.server.state.event.KeptPaddles;
 import org.gavel.node.server.state.event.WebChange;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
@@ -15,6 +16,7 @@ import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.web.DirectoryPage.Position;
+import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.LotPicture;
 import org.gavel.protocol.web.ShortCode;
@@ -35,7 +37,7 @@ class WebStateTest {
     private int requests;
 
     private RingOutcome change(WebChange change) {
-        return lab.say(new EventStateCommand.Web("r" + requests++, change));
+        return lab.say(new EventStateCommand.Web("r" + requests++, change, KeptPaddles.ENTERED));
     }
 
     private RingOutcome checkIn(int number, String name) {
@@ -55,7 +57,7 @@ class WebStateTest {
     }
 
     private RingOutcome announce(NodeRef node) {
-        return change(new WebChange.Announce(new WebAddress(node.uid(), node.incarnation(), "http://10.0.0.1:80")));
+        return change(new WebChange.Announce(new WebAddress(node.uid(), node.incarnation(), "http://10.0.0.1:80"), ""));
     }
 
     private WebDirectory read(WebDirectory known) throws MalformedException {
@@ -135,7 +137,7 @@ class WebStateTest {
     @Test
     void shouldNotRepeatABlockThatWasLiftedSince() {
         checkIn(1, "Anna");
-        RingCommand block = new EventStateCommand.Web("block", new WebChange.Block(501, true));
+        RingCommand block = new EventStateCommand.Web("block", new WebChange.Block(501, true), KeptPaddles.ENTERED);
         lab.say(block);
         change(new WebChange.Block(501, false));
         assertThat(lab.say(block).repeat()).isTrue();
@@ -168,7 +170,7 @@ class WebStateTest {
                 new Position(here.foundation() + 1, here.epoch(), 9))) {
             WebGuest lost = new WebGuest(new Uid(7), 507, "Lost", false, List.of());
             WebDirectory known = WebDirectory.EMPTY.with(
-                    new DirectoryPage(stale, false, List.of(lost), List.of(), List.of(), List.of()));
+                    new DirectoryPage(stale, false, List.of(lost), List.of(), List.of(), List.of(), EventProfile.NONE));
             assertThat(known.with(ring.event().webPage(stale)).guests())
                     .extracting(WebGuest::name)
                     .containsExactly("Anna");
@@ -179,7 +181,7 @@ class WebStateTest {
     void shouldRememberTheLastFewAddressesThatHaveStoppedServing() throws MalformedException {
         NodeRef node = RingLab.node(1);
         for (int port : List.of(1, 2, 3, 4, 5, 6, 4)) {
-            change(new WebChange.Announce(new WebAddress(node.uid(), node.incarnation(), "http://a:" + port)));
+            change(new WebChange.Announce(new WebAddress(node.uid(), node.incarnation(), "http://a:" + port), ""));
         }
         assertThat(read(WebDirectory.EMPTY).earlierUrls())
                 .containsExactly("http://a:6", "http://a:5", "http://a:3", "http://a:2");
@@ -220,7 +222,9 @@ class WebStateTest {
         List<String> names = new ArrayList<>();
         for (RingCommand next : List.of(
                 new EventStateCommand.Web(
-                        "again", new WebChange.CheckIn(new Uid(2), "Ben", Tokens.hash("guest 1"), GuestContact.NONE)),
+                        "again",
+                        new WebChange.CheckIn(new Uid(2), "Ben", Tokens.hash("guest 1"), GuestContact.NONE),
+                        KeptPaddles.ENTERED),
                 new EventStateCommand.Enter("undo", new Uid(9), "clara", 0, "", new Change.Reversal(1)),
                 new ClusterCommand.Erase("erase", "e1"))) {
             assertThat(restored.apply(next.toBytes())).isEqualTo(ring.apply(next.toBytes()));

@@ -24,7 +24,8 @@ class ExplanationTest {
             if (wrong == null) {
                 continue;
             }
-            Contradiction found = checker.check(new AuctionHistory(right.auction(), right.terms(), wrong))
+            Contradiction found = checker.check(new AuctionHistory(
+                            right.auction(), right.terms(), wrong, new LineDetails(new ClientIds()), null, List.of()))
                     .contradiction();
             assertThat(found.sentence()).doesNotContain("does not fit any order");
             List<Contradiction.Bar> named = found.bars().stream()
@@ -37,7 +38,13 @@ class ExplanationTest {
                                 : o.asOf(0))
                         .filter(o -> o.op() != Op.RESULT || o.isAnswered())
                         .toList();
-                assertThat(checker.check(new AuctionHistory(right.auction(), right.terms(), alone))
+                assertThat(checker.check(new AuctionHistory(
+                                        right.auction(),
+                                        right.terms(),
+                                        alone,
+                                        new LineDetails(new ClientIds()),
+                                        null,
+                                        List.of()))
                                 .verdict())
                         .as("seed " + seed + ", " + found.sentence())
                         .isNotEqualTo(Verdict.OK);

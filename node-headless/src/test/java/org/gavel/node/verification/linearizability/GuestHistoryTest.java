@@ -77,7 +77,7 @@ class GuestHistoryTest {
     }
 
     private RelayedBid request(int guest, BidKind kind, String lot, long cents) {
-        return new RelayedBid(new Uid(1_000 + guest), "Guest " + guest, 501 + guest, ++keys, kind, lot, cents);
+        return new RelayedBid(new Uid(1_000 + guest), "Guest " + guest, 501 + guest, ++keys, kind, lot, cents, 1);
     }
 
     private GuestHistory.Bid call(RelayedBid bid) {

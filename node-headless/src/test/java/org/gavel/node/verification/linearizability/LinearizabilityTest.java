@@ -32,7 +32,7 @@ class LinearizabilityTest {
     }
 
     private AuctionVerdict check(Operation... operations) {
-        return checker.check(new AuctionHistory("lamp-1", Terms.of(4_000, 500), List.of(operations)));
+        return checker.check(new AuctionHistory("lamp-1", Terms.of(4_000, 500), List.of(operations), new LineDetails(new ClientIds()), null, List.of()));
     }
 
     @ParameterizedTest
@@ -49,7 +49,7 @@ class LinearizabilityTest {
     static AuctionHistory bare(AuctionHistory history) {
         return new AuctionHistory(history.auction(), history.terms(), history.operations().stream().map(o -> !o.isAnswered() ? o
             : new Operation(o.process(), o.op(), o.client(), o.amountCents(), new Answer(o.answer().accepted(), Answer.ABSENT, o.answer().priceCents(), Answer.ABSENT,
-                Answer.ABSENT, null, o.answer().sold(), o.answer().cancelled()), o.invokedAt(), o.returnedAt())).toList());
+                Answer.ABSENT, null, o.answer().sold(), o.answer().cancelled()), o.invokedAt(), o.returnedAt())).toList(), new LineDetails(new ClientIds()), null, List.of());
     }
 
     @Test
@@ -101,7 +101,7 @@ class LinearizabilityTest {
 
     @Test
     void shouldCallUnknownWhatItCannotDecide() {
-        AuctionHistory nameless = new AuctionHistory("lamp-1", null, List.of(bid(A, 4_000, accepted(4_000), 1, 2)));
+        AuctionHistory nameless = new AuctionHistory("lamp-1", null, List.of(bid(A, 4_000, accepted(4_000), 1, 2)), new LineDetails(new ClientIds()), null, List.of());
         assertThat(checker.check(nameless).verdict()).isEqualTo(Verdict.UNKNOWN);
         // Which of many unanswered bids add up to a price that none of them can reach is a search without end.
         List<Operation> hard = new ArrayList<>();
@@ -109,7 +109,7 @@ class LinearizabilityTest {
             hard.add(bid(A, 4_000 + 500L * i, null, i + 1, Operation.NEVER));
         }
         hard.add(bid(B, 4_000, rejected(99_999), 41, 42));
-        AuctionHistory endless = new AuctionHistory("lamp-1", Terms.of(4_000, 500), hard);
+        AuctionHistory endless = new AuctionHistory("lamp-1", Terms.of(4_000, 500), hard, new LineDetails(new ClientIds()), null, List.of());
         assertThat(new HistoryChecker(1_000).check(endless).verdict()).isEqualTo(Verdict.UNKNOWN);
     }
 
@@ -125,7 +125,7 @@ class LinearizabilityTest {
         }
         operations.add(bid(A, 4_000, rejected(99_999), 61, 62));
 
-        assertThat(new HistoryChecker(10_000).check(new AuctionHistory("lamp-1", Terms.of(4_000, 500), operations)).verdict()).isEqualTo(Verdict.VIOLATION);
+        assertThat(new HistoryChecker(10_000).check(new AuctionHistory("lamp-1", Terms.of(4_000, 500), operations, new LineDetails(new ClientIds()), null, List.of())).verdict()).isEqualTo(Verdict.VIOLATION);
     }
 
     @Tag("release")
@@ -154,6 +154,6 @@ class LinearizabilityTest {
     private static AuctionHistory lose(AuctionHistory history, int perMille) {
         SplittableRandom random = new SplittableRandom(3);
         return new AuctionHistory(history.auction(), history.terms(), history.operations().stream().map(o -> o.op() == Op.RESULT || random.nextInt(1_000) >= perMille ? o
-            : new Operation(o.process(), o.op(), o.client(), o.amountCents(), null, o.invokedAt(), Operation.NEVER)).toList());
+            : new Operation(o.process(), o.op(), o.client(), o.amountCents(), null, o.invokedAt(), Operation.NEVER)).toList(), new LineDetails(new ClientIds()), null, List.of());
     }
 }

@@ -33,12 +33,12 @@ class MutatedHistoriesTest {
             List<Operation> wrong = Mutations.ALL.get(mutation).apply(right.operations(), new SplittableRandom(seed));
             if (wrong != null) {
                 made++;
-                AuctionVerdict verdict = checker.check(new AuctionHistory(right.auction(), right.terms(), wrong));
+                AuctionVerdict verdict = checker.check(new AuctionHistory(right.auction(), right.terms(), wrong, new LineDetails(new ClientIds()), null, List.of()));
                 assertThat(verdict.verdict()).as(mutation + ", seed " + seed).isEqualTo(Verdict.VIOLATION);
                 assertThat(verdict.stuck()).as(mutation + ", seed " + seed).hasSizeGreaterThan(1);
                 named += names(verdict.contradiction(), wrong.stream().filter(o -> !right.operations().contains(o)).toList()) ? 1 : 0;
                 assertThat(checker.check(right.asOf(verdict.shortestPrefix())).verdict()).as("the right history up to there").isEqualTo(Verdict.OK);
-                AuctionHistory before = new AuctionHistory(right.auction(), right.terms(), wrong).asOf(verdict.shortestPrefix() - 1);
+                AuctionHistory before = new AuctionHistory(right.auction(), right.terms(), wrong, new LineDetails(new ClientIds()), null, List.of()).asOf(verdict.shortestPrefix() - 1);
                 assertThat(checker.check(before).isOk()).as(mutation + ", seed " + seed + ": one line less is no violation").isTrue();
             }
         }

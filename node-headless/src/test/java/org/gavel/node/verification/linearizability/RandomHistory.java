@@ -20,7 +20,7 @@ import org.gavel.testing.Attendance;
  * between call and answer, and now and then the answer gets lost. So the checker's rules are held against the servers'.
  */
 final class RandomHistory {
-    static final Terms TERMS = new Terms(4_000, 500, 6_000L, new Uid(0x5E11));
+    static final Terms TERMS = new Terms(4_000, 500, 6_000L, new Uid(0x5E11), null);
     private static final long DURATION_MS = 1_000_000;
     private static final int RESULT_LISTENERS = 2;
 
@@ -70,7 +70,7 @@ final class RandomHistory {
         this.lostPercent = lostPercent;
         clients = new Uid[processes];
         Arrays.setAll(clients, i -> new Uid(0xC000 + i));
-        Item item = new Item("lamp", "Lamp", null, TERMS.startPriceCents(), TERMS.incrementCents(), TERMS.reserveCents());
+        Item item = Item.of("lamp", "Lamp", null, TERMS.startPriceCents(), TERMS.incrementCents(), TERMS.reserveCents());
         auction.apply(0, CommandId.NONE, AuctionCommand.open(new AuctionTerms("lamp-1", item, TERMS.seller(), "sela", DURATION_MS, 0)));
     }
 
@@ -106,7 +106,7 @@ final class RandomHistory {
         }
         addResults();
         operations.sort(Comparator.comparingInt(Operation::invokedAt));
-        return new AuctionHistory("lamp-1", TERMS, List.copyOf(operations));
+        return new AuctionHistory("lamp-1", TERMS, List.copyOf(operations), new LineDetails(new ClientIds()), null, List.of());
     }
 
     private Slot call(int place, int number) {

@@ -1,9 +1,10 @@
 package org.gavel.node.verification.mutants;
 
+import static org.gavel.node.verification.simulation.campaign.RunSpecBuilder.aRun;
+
 import org.gavel.node.verification.simulation.campaign.Mode;
 import org.gavel.node.verification.simulation.campaign.Run;
 import org.gavel.node.verification.simulation.campaign.RunResult;
-import org.gavel.node.verification.simulation.campaign.RunSpec;
 import org.gavel.node.verification.simulation.events.RecoveryCampaign;
 import org.gavel.protocol.replication.GroupStorm;
 
@@ -30,27 +31,27 @@ public final class Trial {
             case "links" -> LinkStorm.run(seed);
             case "seal" -> EncryptionCampaign.run(seed);
             case "cluster" -> cluster(seed);
-            case "last-moment" -> told(Run.of(new RunSpec(seed, DURATION_MS, 6, 1, 2, null), StallAtTheEnd::enter));
+            case "last-moment" -> told(Run.of(aRun(seed, DURATION_MS).nodes(6).auctions(1).clients(2).build(), StallAtTheEnd::enter));
             case "second-start" -> SecondStart.run(seed);
             case "sales" -> sales(seed);
-            case "guests" -> told(Run.of(new RunSpec(seed, SALES_MS, 9, 1, 2, null, 1, 0, false, true, Mode.FAULTS, false)));
-            case "catalogue" -> told(Run.of(new RunSpec(seed, DURATION_MS, 7, 1, 3, null, 0, 0, true, false, Mode.FAULTS, false)));
-            case "liveness" -> told(Run.of(new RunSpec(seed, LIVENESS_MS, 9, 1, 2, null, 0, 3, false, false, Mode.LIVENESS, false)));
-            case "five-machines" -> told(Run.of(new RunSpec(seed, LIVENESS_MS, 5, 1, 1, null, 0, 1, false, false, Mode.LIVENESS, false)));
-            case "events" -> told(Run.of(new RunSpec(seed, DURATION_MS, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false)));
+            case "guests" -> told(Run.of(aRun(seed, SALES_MS).nodes(9).auctions(1).clients(2).sales(1).guests(true).build()));
+            case "catalogue" -> told(Run.of(aRun(seed, DURATION_MS).nodes(7).auctions(1).clients(3).catalogue(true).build()));
+            case "liveness" -> told(Run.of(aRun(seed, LIVENESS_MS).nodes(9).auctions(1).clients(2).nodesPerMachine(3).mode(Mode.LIVENESS).build()));
+            case "five-machines" -> told(Run.of(aRun(seed, LIVENESS_MS).nodes(5).auctions(1).clients(1).nodesPerMachine(1).mode(Mode.LIVENESS).build()));
+            case "events" -> told(Run.of(aRun(seed, DURATION_MS).mode(Mode.EVENTS).build()));
             case "recovery" -> RecoveryCampaign.run(seed);
-            case "disasters" -> told(Run.of(new RunSpec(seed, DURATION_MS, 6, 1 - (int) (seed % 2), 2, null, (int) (seed % 2), 2, false, false, Mode.DISASTERS, false)));
+            case "disasters" -> told(Run.of(aRun(seed, DURATION_MS).nodes(6).auctions(1 - (int) (seed % 2)).clients(2).sales((int) (seed % 2)).nodesPerMachine(2).mode(Mode.DISASTERS).build()));
             default -> throw new IllegalArgumentException("there is no profile '" + profile + "'");
         };
     }
 
     private static String[] cluster(long seed) {
-        return told(Run.of(new RunSpec(seed, DURATION_MS, 7 + (int) (seed % 3), 2, 3, null), world -> Rival.enter(world, seed)));
+        return told(Run.of(aRun(seed, DURATION_MS).nodes(7 + (int) (seed % 3)).auctions(2).clients(3).build(), world -> Rival.enter(world, seed)));
     }
 
     /** A sale of many lots after the other. */
     private static String[] sales(long seed) {
-        return told(Run.of(new RunSpec(seed, SALES_MS, 6 + (int) (seed % 3), 0, 3, null, 1)));
+        return told(Run.of(aRun(seed, SALES_MS).nodes(6 + (int) (seed % 3)).clients(3).sales(1).build()));
     }
 
     private static String[] told(RunResult result) {

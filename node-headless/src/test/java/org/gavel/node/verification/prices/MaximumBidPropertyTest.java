@@ -132,7 +132,7 @@ class MaximumBidPropertyTest {
             long softMs = mistake == Mistake.NO_SOFT_CLOSE ? 0 : softCloseMs;
             long buyNow = model.buyNowCents();
             if (format == Format.SINGLE) {
-                Item item = new Item("lamp", "Lamp", "", start, increment, reserve == 0 ? null : reserve)
+                Item item = Item.of("lamp", "Lamp", "", start, increment, reserve == 0 ? null : reserve)
                         .withBuyNow(buyNow == 0 ? null : buyNow);
                 open(new AuctionTerms("lamp-1", item, ORGANISER, "Clara", DURATION_MS, softMs));
                 return;

@@ -1,6 +1,7 @@
 package org.gavel.node.verification.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.node.verification.simulation.campaign.RunSpecBuilder.aRun;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import org.gavel.node.verification.simulation.campaign.Run;
 import org.gavel.node.verification.simulation.campaign.RunResult;
-import org.gavel.node.verification.simulation.campaign.RunSpec;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.ElectionAccounts;
@@ -89,7 +89,11 @@ class ElectionExplanationTest {
         for (long seed = 1; seed <= SEEDS; seed++) {
             List<Observed> runs = new ArrayList<>();
             RunResult result = Run.of(
-                    new RunSpec(seed, 60_000, 6 + (int) (seed % 4), 1, 3, null),
+                    aRun(seed, 60_000)
+                            .nodes(6 + (int) (seed % 4))
+                            .auctions(1)
+                            .clients(3)
+                            .build(),
                     world -> runs.add(new Observed(world)));
             assertThat(result.sentence()).as("seed " + seed).isNull();
             Observed observed = runs.get(runs.size() - 1);

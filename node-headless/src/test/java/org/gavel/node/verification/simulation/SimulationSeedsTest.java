@@ -29,7 +29,7 @@ class SimulationSeedsTest {
 
     @Test
     void shouldBreakNothingInSeededClusters() throws InterruptedException {
-        CampaignSettings settings = new CampaignSettings(1, SEEDS, DURATION_MS, 6, 9, 1, 3, null, 2, true, 0, 0, 0, false, false, Mode.FAULTS, false);
+        CampaignSettings settings = new CampaignSettings(1, SEEDS, DURATION_MS, 6, 9, 1, 3, null, 2, true, 0, 0, 0, false, false, Mode.FAULTS, false, false, 0);
         Campaign campaign = run(settings);
         assertThat(campaign.summary().done()).isEqualTo(SEEDS);
         assertThat(campaign.summary().twice()).isGreaterThanOrEqualTo(SEEDS / 100 - 1);
@@ -42,7 +42,7 @@ class SimulationSeedsTest {
     /** A sale after the other, with all faults: live, timed and silent ones. */
     @Test
     void shouldLoseNoLotOfASale() throws InterruptedException {
-        Campaign campaign = run(new CampaignSettings(1, SALE_SEEDS, DURATION_MS, 6, 9, 0, 3, null, 2, true, 0, 1, 0, false, false, Mode.FAULTS, false));
+        Campaign campaign = run(new CampaignSettings(1, SALE_SEEDS, DURATION_MS, 6, 9, 0, 3, null, 2, true, 0, 1, 0, false, false, Mode.FAULTS, false, false, 0));
         assertThat(campaign.summary().coverage().of("lots sold")).isGreaterThan(SALE_SEEDS);
         assertThat(campaign.summary().coverage().of("sales over and kept")).isPositive();
         assertThat(campaign.summary().coverage().of("ledger entries acknowledged and kept")).isGreaterThan(SALE_SEEDS);
@@ -52,7 +52,7 @@ class SimulationSeedsTest {
 
     @Test
     void shouldSurviveTheLossOfAnyOneOfThreeMachines() throws InterruptedException {
-        Campaign campaign = run(new CampaignSettings(1, MACHINE_SEEDS, 90_000, 6, 6, 1, 3, null, 2, true, 0, 0, 2, false, false, Mode.FAULTS, false));
+        Campaign campaign = run(new CampaignSettings(1, MACHINE_SEEDS, 90_000, 6, 6, 1, 3, null, 2, true, 0, 0, 2, false, false, Mode.FAULTS, false, false, 0));
         assertThat(campaign.summary().coverage().of("bids answered without a machine")).isGreaterThan(MACHINE_SEEDS / 3);
         assertThat(campaign.summary().coverage().of("spread restored after a machine's return")).isPositive();
     }
@@ -61,7 +61,7 @@ class SimulationSeedsTest {
     @Tag("release")
     @Test
     void shouldFindTheOnlyRelayToTheManager() throws InterruptedException {
-        Campaign campaign = run(new CampaignSettings(125_002_019, 125_002_019, 48_000, 15, 15, 2, 2, null, 1, true, 0, 0, 5, false, false, Mode.LIVENESS, false));
+        Campaign campaign = run(new CampaignSettings(125_002_019, 125_002_019, 48_000, 15, 15, 2, 2, null, 1, true, 0, 0, 5, false, false, Mode.LIVENESS, false, false, 0));
         assertThat(campaign.summary().coverage().of("liveness: a payment")).isPositive();
     }
 
@@ -69,7 +69,7 @@ class SimulationSeedsTest {
     @Tag("release")
     @Test
     void shouldSpreadOneAuctionAfterAnother() throws InterruptedException {
-        Campaign campaign = run(new CampaignSettings(122_001_526, 122_001_526, 600_000, 12, 12, 2, 2, null, 1, true, 0, 0, 4, false, false, Mode.FAULTS, false));
+        Campaign campaign = run(new CampaignSettings(122_001_526, 122_001_526, 600_000, 12, 12, 2, 2, null, 1, true, 0, 0, 4, false, false, Mode.FAULTS, false, false, 0));
         assertThat(campaign.summary().coverage().of("spread restored after a machine's return")).isPositive();
     }
 
@@ -77,7 +77,7 @@ class SimulationSeedsTest {
     @ValueSource(booleans = {false, true})
     void shouldServeAMajorityOfMachinesWhateverTheOthersDo(boolean secured) throws InterruptedException {
         long first = secured ? LIVENESS_SEEDS + 1 : 1;
-        Campaign campaign = run(new CampaignSettings(first, first + LIVENESS_SEEDS - 1, 48_000, 9, 9, 1, 2, null, 2, true, 0, 0, 3, false, false, Mode.LIVENESS, secured));
+        Campaign campaign = run(new CampaignSettings(first, first + LIVENESS_SEEDS - 1, 48_000, 9, 9, 1, 2, null, 2, true, 0, 0, 3, false, false, Mode.LIVENESS, secured, false, 0));
         for (String path : List.of("liveness: a bid", "liveness: a payment", "liveness: a start")) {
             assertThat(campaign.summary().coverage().of(path)).as(path).isPositive();
         }
@@ -99,7 +99,7 @@ class SimulationSeedsTest {
 
     @Test
     void shouldDestroyNothingAndWarnWhenMostMachinesAreLost() throws InterruptedException {
-        Campaign campaign = run(new CampaignSettings(1, DISASTER_SEEDS, 90_000, 6, 6, 1, 2, null, 2, true, 0, 0, 2, false, false, Mode.DISASTERS, false));
+        Campaign campaign = run(new CampaignSettings(1, DISASTER_SEEDS, 90_000, 6, 6, 1, 2, null, 2, true, 0, 0, 2, false, false, Mode.DISASTERS, false, false, 0));
         for (String path : List.of("disaster wiped_start_first", "disaster wiped_apart", "disaster gone_for_good", "aftermath: a warning", "aftermath: a complete ledger")) {
             assertThat(campaign.summary().coverage().of(path)).as(path).isPositive();
         }
@@ -107,7 +107,7 @@ class SimulationSeedsTest {
 
     @Test
     void shouldWriteEachResultOnceToADatabaseThatFails() throws InterruptedException {
-        Campaign campaign = run(new CampaignSettings(1, CATALOGUE_SEEDS, DURATION_MS, 6, 9, 1, 3, null, 2, true, 0, 0, 0, true, false, Mode.FAULTS, false));
+        Campaign campaign = run(new CampaignSettings(1, CATALOGUE_SEEDS, DURATION_MS, 6, 9, 1, 3, null, 2, true, 0, 0, 0, true, false, Mode.FAULTS, false, false, 0));
         assertThat(campaign.summary().coverage().of("results in the database")).isPositive();
         assertThat(campaign.summary().coverage().of("database outages")).isPositive();
         assertThat(campaign.summary().coverage().of("database calls: late")).isPositive();
@@ -115,7 +115,7 @@ class SimulationSeedsTest {
 
     @Test
     void shouldApplyEachKeyOfAGuestOnceWhileWebNodesCrash() throws InterruptedException {
-        Campaign campaign = run(new CampaignSettings(1, GUEST_SEEDS, DURATION_MS, 9, 10, 1, 2, null, 2, true, 0, 1, 0, false, true, Mode.FAULTS, false));
+        Campaign campaign = run(new CampaignSettings(1, GUEST_SEEDS, DURATION_MS, 9, 10, 1, 2, null, 2, true, 0, 1, 0, false, true, Mode.FAULTS, false, false, 0));
         for (String path : List.of("crash of a web node", "guests' bid accepted", "guests' maximum accepted", "guests' repeats answered", "guests' reused keys refused",
             "maximum accepted", "guests blocked", "guests unblocked", "blocked guests' bids refused", "check-in closed", "contact details changed and read",
             "short codes renewed", "sign-ins by short code", "wrong short codes refused")) {

@@ -25,9 +25,9 @@ final class ApiServer implements AutoCloseable {
             2,
             2,
             Limits.STANDARD.requests(),
-            new Limits.Rate(2, 1),
-            new Limits.Rate(2, 1),
-            new Limits.Rate(2, 1),
+            new Limits.Rate(2, 1, 1),
+            new Limits.Rate(2, 1, 1),
+            new Limits.Rate(2, 1, 1),
             Limits.STANDARD.requestMs(),
             Limits.STANDARD.responseMs(),
             1);

@@ -72,7 +72,8 @@ class GuestRoutesTest {
                 .bid(SALE, "1", "{\"amountCents\":null,\"maximumCents\":9000000000000000}")
                 .ok();
 
-        assertThat(server.model.offers).containsExactly(new GuestOffer(BidKind.MAXIMUM, 9_000_000_000_000_000L, 1));
+        assertThat(server.model.offers)
+                .containsExactly(new GuestOffer(BidKind.MAXIMUM, 9_000_000_000_000_000L, 1, false, ""));
     }
 
     @Test

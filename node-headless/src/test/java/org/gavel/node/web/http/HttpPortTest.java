@@ -32,7 +32,7 @@ class HttpPortTest {
     private HttpPort port;
 
     private void serve(int connections, int requests, long requestMs, long responseMs) throws IOException {
-        Limits.Rate rate = new Limits.Rate(requests, 1);
+        Limits.Rate rate = new Limits.Rate(requests, 1, 1);
         port = HttpPort.open(
                 new InetSocketAddress("127.0.0.1", 0),
                 new Limits(connections, connections, 1, 1, rate, rate, rate, rate, requestMs, responseMs, 1));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** Checks a rate limit on virtual time. */
 class RateLimitTest {
     private long nowNs = -5;
-    private final RateLimit limit = new RateLimit(new Limits.Rate(3, 2), "too-many", "Too many.", () -> nowNs);
+    private final RateLimit limit = new RateLimit(new Limits.Rate(3, 2, 1), "too-many", "Too many.", () -> nowNs);
 
     private int takeAll(Object key) {
         int taken = 0;

@@ -32,23 +32,8 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
     private static final byte[] USUAL_BID = "{\"type\":\"bid\",\"amountCents\":".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] USUAL_NOTE = ",\"note\":".getBytes(StandardCharsets.US_ASCII);
 
-    /** Creates a command that names no rules. */
-    public AuctionCommand(String type, String name, long amountCents, AuctionTerms terms, SaleWord word, int paddle, Participant holder) {
-        this(type, name, amountCents, terms, word, paddle, holder, null);
-    }
-
-    /** Creates a command that names no holder of a paddle. */
-    public AuctionCommand(String type, String name, long amountCents, AuctionTerms terms, SaleWord word, int paddle) {
-        this(type, name, amountCents, terms, word, paddle, null);
-    }
-
-    /** Creates a command that asks for no paddle. */
-    public AuctionCommand(String type, String name, long amountCents, AuctionTerms terms, SaleWord word) {
-        this(type, name, amountCents, terms, word, 0);
-    }
-
-    private AuctionCommand(String type, String name, long amountCents, AuctionTerms terms) {
-        this(type, name, amountCents, terms, null);
+    private static AuctionCommand of(String type, String name, long amountCents, AuctionTerms terms) {
+        return new AuctionCommand(type, name, amountCents, terms, null, 0, null, null);
     }
 
     public static byte[] open(AuctionTerms terms) {
@@ -103,7 +88,7 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
             return command;
         }
         Participant holder = new Participant(in.uid("holder"), in.text("holderName", Participant.NAME_CHARS_MAX), 0, command.word.paddle());
-        return new AuctionCommand(command.type, command.name, command.amountCents, null, command.word, 0, holder);
+        return new AuctionCommand(command.type, command.name, command.amountCents, null, command.word, 0, holder, null);
     }
 
     /** Returns the {@link #type} as a constant. */
@@ -152,7 +137,7 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
         boolean unusual = !in.plain() || !bid || !amount || name.length() > NAME_CHARS_READ_MAX || paddle < 0 || paddle > SaleWord.PADDLE_MAX
                 || lot != null && lot.length() > SaleLot.NUMBER_CHARS_MAX;
         return unusual ? null : new AuctionCommand("bid", name, amountCents, null, lot == null && paddle == 0 ? null
-                : SaleWord.bid(lot == null ? "" : lot, amountCents, (int) paddle));
+                : SaleWord.bid(lot == null ? "" : lot, amountCents, (int) paddle), 0, null, null);
     }
 
     private static AuctionCommand parseGeneral(JsonFields in) throws MalformedException {
@@ -165,17 +150,17 @@ public record AuctionCommand(String type, String name, long amountCents, Auction
             case BID, MAXIMUM, BUY_NOW -> {
                 in.textOr("note", NOTE_CHARS_MAX, "");
                 return new AuctionCommand(type, in.textOr("name", NAME_CHARS_READ_MAX, ""), in.number("amountCents"), null,
-                        in.has("lot") || in.has("paddle") ? SaleWord.parse(type, in) : null);
+                        in.has("lot") || in.has("paddle") ? SaleWord.parse(type, in) : null, 0, null, null);
             }
             case JOIN -> {
                 int paddle = (int) Math.max(-1, Math.min(in.numberOr("paddle", 0L), SaleWord.PADDLE_MAX + 1));
-                return new AuctionCommand(type, in.textOr("name", NAME_CHARS_READ_MAX, ""), 0, null, null, paddle);
+                return new AuctionCommand(type, in.textOr("name", NAME_CHARS_READ_MAX, ""), 0, null, null, paddle, null, null);
             }
             case LEAVE, CLOSE, END_MAXIMUMS, AMEND -> {
-                return new AuctionCommand(type, "", 0, null);
+                return AuctionCommand.of(type, "", 0, null);
             }
             default -> {
-                return new AuctionCommand(type, in.textOr("name", NAME_CHARS_READ_MAX, ""), 0, null, SaleWord.parse(type, in));
+                return new AuctionCommand(type, in.textOr("name", NAME_CHARS_READ_MAX, ""), 0, null, SaleWord.parse(type, in), 0, null, null);
             }
         }
     }

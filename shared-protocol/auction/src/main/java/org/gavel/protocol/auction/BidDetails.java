@@ -14,24 +14,14 @@ import org.gavel.protocol.wire.MalformedException;
  * @param count how many an accepted purchase bought at a fixed price, and otherwise 0
  */
 public record BidDetails(boolean buyNow, boolean tied, PlacedBid outbid, Undone undone, int count) {
-    public static final BidDetails NONE = new BidDetails(false, false, null);
+    public static final BidDetails NONE = new BidDetails(false, false, null, null, 0);
 
     public static final String BUY_NOW_FIELD = "buyNow";
     public static final String TIED_FIELD = "tied";
     public static final String OUTBID_FIELD = "outbid";
     public static final String COUNT_FIELD = "count";
 
-    private static final BidDetails BUY_NOW = new BidDetails(true, false, null);
-
-    /** Creates the details of a command that is not a purchase at a fixed price. */
-    public BidDetails(boolean buyNow, boolean tied, PlacedBid outbid, Undone undone) {
-        this(buyNow, tied, outbid, undone, 0);
-    }
-
-    /** Creates the details of a command that is not an undo. */
-    public BidDetails(boolean buyNow, boolean tied, PlacedBid outbid) {
-        this(buyNow, tied, outbid, null);
-    }
+    private static final BidDetails BUY_NOW = new BidDetails(true, false, null, null, 0);
 
     static BidDetails of(BidKind kind) {
         return kind == BidKind.BUY_NOW ? BUY_NOW : NONE;

@@ -44,6 +44,8 @@ public record BidEffect(Standing before, Standing after, long maximumCents, Runn
                         automatic ? before.leaderName() : sender.name(),
                         outbid == null ? 0 : outbid.paddle(),
                         loser.amountCents(),
-                        automatic));
+                        automatic),
+                null,
+                0);
     }
 }

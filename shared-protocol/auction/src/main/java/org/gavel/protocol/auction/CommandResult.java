@@ -18,12 +18,13 @@ public record CommandResult(
         long amountCents,
         BidDetails details) {
     /** Creates the result of a command that is not a bid. */
-    private CommandResult(SaleAction announced, boolean accepted, LotState lot, Participant bidder, Reason reason) {
-        this(announced, accepted, lot, bidder, reason, 0, BidDetails.NONE);
+    private static CommandResult of(
+            SaleAction announced, boolean accepted, LotState lot, Participant bidder, Reason reason) {
+        return new CommandResult(announced, accepted, lot, bidder, reason, 0, BidDetails.NONE);
     }
 
     public static CommandResult rejected(Reason reason) {
-        return new CommandResult(null, false, null, null, reason);
+        return CommandResult.of(null, false, null, null, reason);
     }
 
     public static CommandResult rejected(ReasonCode code, Object... arguments) {
@@ -33,7 +34,7 @@ public record CommandResult(
     /** Rejects any command to a sale. */
     public static CommandResult rejected(SaleWord word, LotState lot, Participant bidder, Reason reason) {
         return word.bidKind() == null
-                ? new CommandResult(null, false, lot, bidder, reason)
+                ? CommandResult.of(null, false, lot, bidder, reason)
                 : rejectedBid(word.bidKind(), word.amountCents(), lot, bidder, reason);
     }
 
@@ -41,7 +42,7 @@ public record CommandResult(
     public static CommandResult rejectedBid(
             BidKind kind, long amountCents, LotState lot, Participant bidder, Reason reason) {
         return kind == BidKind.MAXIMUM
-                ? new CommandResult(SaleAction.MAXIMUM, false, lot, bidder, reason)
+                ? CommandResult.of(SaleAction.MAXIMUM, false, lot, bidder, reason)
                 : new CommandResult(SaleAction.BID, false, lot, bidder, reason, amountCents, BidDetails.of(kind));
     }
 
@@ -73,12 +74,12 @@ public record CommandResult(
 
     /** Accepts a command that concerns this bidder, or its sender if the bidder is null. */
     public static CommandResult doneFor(Participant bidder) {
-        return new CommandResult(null, true, null, bidder, Reason.NONE);
+        return CommandResult.of(null, true, null, bidder, Reason.NONE);
     }
 
     /** Announces a step that the clock or more than one command can cause. */
     public static CommandResult announce(SaleAction step, LotState lot) {
-        return new CommandResult(step, true, lot, null, Reason.NONE);
+        return CommandResult.of(step, true, lot, null, Reason.NONE);
     }
 
     /** Adds a remark that all participants see. A rejection keeps its own reason. */
@@ -88,6 +89,6 @@ public record CommandResult(
 
     public CommandResult withUndone(Undone undone) {
         return new CommandResult(
-                announced, accepted, lot, bidder, reason, amountCents, new BidDetails(false, false, null, undone));
+                announced, accepted, lot, bidder, reason, amountCents, new BidDetails(false, false, null, undone, 0));
     }
 }

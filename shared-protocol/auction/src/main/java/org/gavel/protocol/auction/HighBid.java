@@ -32,7 +32,7 @@ public record HighBid(long maximumCents, boolean tied, boolean bought) {
 
     /** Returns the details of the outcome that closes the auction. */
     public BidDetails details() {
-        return new BidDetails(bought, tied, null);
+        return new BidDetails(bought, tied, null, null, 0);
     }
 
     public JsonObject addTo(JsonObject snapshot) {

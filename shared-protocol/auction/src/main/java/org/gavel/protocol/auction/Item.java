@@ -31,24 +31,14 @@ public record Item(String id, String title, String description, long startPriceC
     public static final int DESCRIPTION_CHARS_MAX = 400;
     private static final Pattern ID = Pattern.compile("[a-z0-9][a-z0-9-]{0," + (ID_CHARS_MAX - 1) + "}");
 
-    /** Creates an item without a currency. */
-    public Item(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents, SaleTerms sale, Long buyNowCents) {
-        this(id, title, description, startPriceCents, incrementCents, reserveCents, sale, buyNowCents, null);
-    }
-
-    /** Creates an item without a buy-now price. */
-    public Item(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents, SaleTerms sale) {
-        this(id, title, description, startPriceCents, incrementCents, reserveCents, sale, null);
-    }
-
     /** One thing. */
-    public Item(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents) {
-        this(id, title, description, startPriceCents, incrementCents, reserveCents, null);
+    public static Item of(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents) {
+        return new Item(id, title, description, startPriceCents, incrementCents, reserveCents, null, null, null);
     }
 
     /** A sale of many lots, whose list stands in its own log. */
     public static Item ofSale(String id, String title, SaleTerms terms) {
-        return new Item(id, title, null, 0, 1, null, terms);
+        return new Item(id, title, null, 0, 1, null, terms, null, null);
     }
 
     /** The first of {@link #complaints}; empty if it can be auctioned. */

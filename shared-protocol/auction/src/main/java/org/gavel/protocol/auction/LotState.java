@@ -40,59 +40,26 @@ public record LotState(
     public static final int CALLS_MAX = 2;
 
     /** A previous high bid, the command that made it, and the runner-up and the maximum at that time. */
-    public record Lead(Standing standing, CommandId bid, RunnerUp runnerUp, long maximumCents) {
-        /** Creates a high bid without a maximum. */
-        public Lead(Standing standing, CommandId bid, RunnerUp runnerUp) {
-            this(standing, bid, runnerUp, 0);
-        }
-    }
-
-    /** Creates the state of a lot whose count of bids is exact. */
-    public LotState(
-            SaleLot lot,
-            LotPhase phase,
-            Standing standing,
-            CommandId leadingBid,
-            int calls,
-            List<Lead> earlier,
-            RunnerUp runnerUp,
-            long maximumCents,
-            Purchases purchases) {
-        this(lot, phase, standing, leadingBid, calls, earlier, runnerUp, maximumCents, purchases, false);
-    }
-
-    /** Creates the state of a lot without purchases. */
-    public LotState(
-            SaleLot lot,
-            LotPhase phase,
-            Standing standing,
-            CommandId leadingBid,
-            int calls,
-            List<Lead> earlier,
-            RunnerUp runnerUp,
-            long maximumCents) {
-        this(lot, phase, standing, leadingBid, calls, earlier, runnerUp, maximumCents, Purchases.NONE);
-    }
-
-    /** Creates the state of a lot whose high bidder has no maximum. */
-    public LotState(
-            SaleLot lot,
-            LotPhase phase,
-            Standing standing,
-            CommandId leadingBid,
-            int calls,
-            List<Lead> earlier,
-            RunnerUp runnerUp) {
-        this(lot, phase, standing, leadingBid, calls, earlier, runnerUp, 0);
-    }
+    public record Lead(Standing standing, CommandId bid, RunnerUp runnerUp, long maximumCents) {}
 
     public static LotState waiting(SaleLot lot) {
-        return new LotState(lot, LotPhase.WAITING, Standing.NONE, CommandId.NONE, 0, List.of(), RunnerUp.NONE, 0);
+        return new LotState(
+                lot,
+                LotPhase.WAITING,
+                Standing.NONE,
+                CommandId.NONE,
+                0,
+                List.of(),
+                RunnerUp.NONE,
+                0,
+                Purchases.NONE,
+                false);
     }
 
     public LotState opened(long endsAtMs) {
         Standing opening = Standing.opening(lot.openingCents(), endsAtMs);
-        return new LotState(lot, LotPhase.OPEN, opening, CommandId.NONE, 0, List.of(), RunnerUp.NONE, 0, purchases);
+        return new LotState(
+                lot, LotPhase.OPEN, opening, CommandId.NONE, 0, List.of(), RunnerUp.NONE, 0, purchases, false);
     }
 
     /** Returns the lot after a command that has placed a bid; {@code leading} made the bid that is winning. */
@@ -200,7 +167,7 @@ public record LotState(
     public LotState withoutMaximums(Predicate<Uid> ofBidder) {
         List<Lead> leads = earlier.stream()
                 .map(one -> ofBidder.test(one.standing().leader())
-                        ? new Lead(one.standing(), one.bid(), one.runnerUp())
+                        ? new Lead(one.standing(), one.bid(), one.runnerUp(), 0)
                         : one)
                 .toList();
         long keptCents = ofBidder.test(standing.leader()) ? 0 : maximumCents;

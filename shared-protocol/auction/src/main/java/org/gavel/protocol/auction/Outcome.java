@@ -60,20 +60,14 @@ public record Outcome(String type, Result result, Uid by, String name, long amou
         }
     }
 
-    /** Creates an outcome that concerns neither a maximum nor buy now. */
-    public Outcome(String type, Result result, Uid by, String name, long amountCents, Standing standing, boolean sold, Reason why,
-                   CommandId leadingBid, String lot, int paddle) {
-        this(type, result, by, name, amountCents, standing, sold, why, leadingBid, lot, paddle, BidDetails.NONE);
-    }
-
     /** Creates an outcome that has no leading bid and whose reason is only text. */
-    public Outcome(String type, Result result, Uid by, String name, long amountCents, Standing standing, boolean sold, String reason) {
-        this(type, result, by, name, amountCents, standing, sold, Reason.ofText(reason), CommandId.NONE, "", 0);
+    public static Outcome of(String type, Result result, Uid by, String name, long amountCents, Standing standing, boolean sold, String reason) {
+        return new Outcome(type, result, by, name, amountCents, standing, sold, Reason.ofText(reason), CommandId.NONE, "", 0, BidDetails.NONE);
     }
 
     /** Of an entry that concerns the group and not the auction. */
     public static Outcome config() {
-        return new Outcome("config", Result.ACCEPTED, Uid.NOBODY, "", 0, Standing.NONE, false, "");
+        return Outcome.of("config", Result.ACCEPTED, Uid.NOBODY, "", 0, Standing.NONE, false, "");
     }
 
     /** Returns the reason as a sentence, or an empty string if there is none. */

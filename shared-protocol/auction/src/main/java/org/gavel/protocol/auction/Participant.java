@@ -15,11 +15,6 @@ import org.gavel.protocol.text.Names;
 public record Participant(Uid uid, String name, long bids, int paddle) {
     public static final int NAME_CHARS_MAX = Names.CHARS_MAX;
 
-    /** Of an auction of one item. */
-    public Participant(Uid uid, String name, long bids) {
-        this(uid, name, bids, 0);
-    }
-
     /** A sentence if people could not be shown under this name; empty if it will do. */
     public static Optional<String> nameComplaint(String name) {
         return checkName(name).map(Reason::sentence);

@@ -24,7 +24,7 @@ import org.gavel.protocol.wire.MalformedException;
  * @param corrected the holders of the units that the ledger has voided or given to a guest, by serial number
  */
 public record Purchases(List<Order> orders, long lastSerial, Map<Long, Holder> corrected) {
-    public static final Purchases NONE = new Purchases(List.of(), 0);
+    public static final Purchases NONE = new Purchases(List.of(), 0, Map.of());
     /** The most units that one command buys, so that one slip or prank cannot use up {@link #PER_SALE_MAX}. */
     public static final int PER_ORDER_MAX = 100;
     /** The most units that a sale sells. They add about 400 kB to a snapshot, which has to fit into a message. */
@@ -46,11 +46,6 @@ public record Purchases(List<Order> orders, long lastSerial, Map<Long, Holder> c
     public Purchases {
         orders = List.copyOf(orders);
         corrected = Map.copyOf(corrected);
-    }
-
-    /** Creates purchases that have no corrections. */
-    public Purchases(List<Order> orders, long lastSerial) {
-        this(orders, lastSerial, Map.of());
     }
 
     /** Returns the number of units that somebody holds. */
@@ -113,7 +108,7 @@ public record Purchases(List<Order> orders, long lastSerial, Map<Long, Holder> c
                         one.between(0, units.serial), one.between(units.serial + units.count, Long.MAX_VALUE)))
                 .filter(one -> one.count > 0)
                 .toList();
-        return new Purchases(rest, lastSerial).correctedBy(corrected);
+        return new Purchases(rest, lastSerial, Map.of()).correctedBy(corrected);
     }
 
     /** Replaces the corrections. Those of units that were undone are left out. */

@@ -30,11 +30,6 @@ public record RelayedBid(
     /** Only a command that begins like this is a relayed bid, so that the others need not be parsed to find out. */
     private static final byte[] PREFIX = ("{\"type\":\"" + TYPE + "\",").getBytes(StandardCharsets.US_ASCII);
 
-    /** Creates a bid, a maximum, or the purchase of one. */
-    public RelayedBid(Uid guest, String name, int paddle, long key, BidKind kind, String lot, long cents) {
-        this(guest, name, paddle, key, kind, lot, cents, 1);
-    }
-
     /** Returns the hash by which an auction remembers an idempotency key. */
     public static long hashOf(String idempotencyKey) {
         return ByteBuffer.wrap(Sha256.of(idempotencyKey.getBytes(StandardCharsets.UTF_8)))
@@ -117,7 +112,10 @@ public record RelayedBid(
                 name,
                 cents,
                 null,
-                SaleWord.bid(kind, lot, cents, 0).times(count));
+                SaleWord.bid(kind, lot, cents, 0).times(count),
+                0,
+                null,
+                null);
     }
 
     /** Returns a hash of what is asked for, which tells a repeat from another request with the same key. */

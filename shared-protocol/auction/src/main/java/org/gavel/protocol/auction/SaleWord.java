@@ -57,28 +57,19 @@ public record SaleWord(
         lots = List.copyOf(lots);
     }
 
-    /** Creates a command that has no count and no time of day. */
-    public SaleWord(String type, String lot, int paddle, long amountCents, String text, List<SaleLot> lots, long byMs) {
-        this(type, lot, paddle, amountCents, text, lots, byMs, 1, 0, 0, "");
-    }
-
-    /** Creates a command that moves no end. */
-    public SaleWord(String type, String lot, int paddle, long amountCents, String text, List<SaleLot> lots) {
-        this(type, lot, paddle, amountCents, text, lots, 0);
-    }
-
-    private SaleWord(SaleAction action, String lot, int paddle, long amountCents, String text, List<SaleLot> lots) {
-        this(action.word(), lot, paddle, amountCents, text, lots, 0);
+    private static SaleWord command(
+            SaleAction action, String lot, int paddle, long amountCents, String text, List<SaleLot> lots) {
+        return new SaleWord(action.word(), lot, paddle, amountCents, text, lots, 0, 1, 0, 0, "");
     }
 
     /** Creates a command that needs no more than a lot and a text, either of which may be empty. */
     public static SaleWord of(SaleAction action, String lot, String text) {
-        return new SaleWord(action, lot, 0, 0, text, List.of());
+        return SaleWord.command(action, lot, 0, 0, text, List.of());
     }
 
     /** Adds these lots to the sale. A lot whose number already exists is corrected instead. */
     public static SaleWord lots(List<SaleLot> lots) {
-        return new SaleWord(SaleAction.LOTS, "", 0, 0, "", lots);
+        return SaleWord.command(SaleAction.LOTS, "", 0, 0, "", lots);
     }
 
     /**
@@ -88,7 +79,7 @@ public record SaleWord(
      * @param seen the lot as the sender knows it, or null if it is new
      */
     public static SaleWord edit(SaleLot wanted, SaleLot seen) {
-        return new SaleWord(SaleAction.EDIT, "", 0, 0, "", seen == null ? List.of(wanted) : List.of(wanted, seen));
+        return SaleWord.command(SaleAction.EDIT, "", 0, 0, "", seen == null ? List.of(wanted) : List.of(wanted, seen));
     }
 
     /**
@@ -96,14 +87,14 @@ public record SaleWord(
      * outcome has the type {@code lots}.
      */
     public static SaleWord remove(SaleLot seen) {
-        return new SaleWord(SaleAction.REMOVE, seen.number(), 0, 0, "", List.of(seen));
+        return SaleWord.command(SaleAction.REMOVE, seen.number(), 0, 0, "", List.of(seen));
     }
 
     /**
      * Ends an auction of one item now, as if its time were up. Only its seller may, or anybody if the house sells it.
      */
     public static SaleWord endEarly() {
-        return new SaleWord(EntryKind.END_EARLY.word(), "", 0, 0, "", List.of(), 0);
+        return new SaleWord(EntryKind.END_EARLY.word(), "", 0, 0, "", List.of(), 0, 1, 0, 0, "");
     }
 
     /** Opens the first lot, or all lots of a silent sale. */
@@ -135,7 +126,7 @@ public record SaleWord(
 
     /** Accepts a lot only if it sells at this price, which the clerk was shown; 0 allows any price. */
     public static SaleWord accept(String lot, long priceCents) {
-        return new SaleWord(SaleAction.ACCEPT, lot, 0, priceCents, "", List.of());
+        return SaleWord.command(SaleAction.ACCEPT, lot, 0, priceCents, "", List.of());
     }
 
     /** Puts a sold or passed lot up again, without its bids. It waits for its turn, or opens in a silent sale. */
@@ -145,7 +136,7 @@ public record SaleWord(
 
     /** Removes all bids and maxima of a paddle from the lots that are not sold, and works their prices out again. */
     public static SaleWord removeBids(int paddle, String reason) {
-        return new SaleWord(SaleAction.REMOVE_BIDS, "", paddle, 0, reason, List.of());
+        return SaleWord.command(SaleAction.REMOVE_BIDS, "", paddle, 0, reason, List.of());
     }
 
     /** Brings a withdrawn lot back. It keeps its bids if it is the current lot or belongs to a silent sale. */
@@ -160,7 +151,7 @@ public record SaleWord(
      * @param byMs positive for a later end, negative for an earlier one
      */
     public static SaleWord moveEnd(String lot, long byMs) {
-        return new SaleWord(SaleAction.MOVE_END.word(), lot, 0, 0, "", List.of(), byMs);
+        return new SaleWord(SaleAction.MOVE_END.word(), lot, 0, 0, "", List.of(), byMs, 1, 0, 0, "");
     }
 
     /**
@@ -218,7 +209,7 @@ public record SaleWord(
 
     /** Takes back a paddle's last bid or maximum on a lot that is not sold, or its last unit at a fixed price. */
     public static SaleWord undoOf(String lot, int paddle, String reason) {
-        return new SaleWord(SaleAction.UNDO, lot, paddle, 0, reason, List.of());
+        return SaleWord.command(SaleAction.UNDO, lot, paddle, 0, reason, List.of());
     }
 
     public static SaleWord withdraw(String lot, String reason) {
@@ -245,7 +236,7 @@ public record SaleWord(
 
     /** Assigns a paddle to a bidder in the room, or renames the paddle's holder. */
     public static SaleWord paddle(int paddle, String name) {
-        return new SaleWord(SaleAction.PADDLE, "", paddle, 0, name, List.of());
+        return SaleWord.command(SaleAction.PADDLE, "", paddle, 0, name, List.of());
     }
 
     /** Makes the sender a clerk. All participants see this command. */
@@ -268,7 +259,7 @@ public record SaleWord(
 
     /** Creates a bid of any kind. */
     public static SaleWord bid(BidKind kind, String lot, long amountCents, int paddle) {
-        return new SaleWord(kind.type(), lot, paddle, amountCents, "", List.of());
+        return new SaleWord(kind.type(), lot, paddle, amountCents, "", List.of(), 0, 1, 0, 0, "");
     }
 
     /**

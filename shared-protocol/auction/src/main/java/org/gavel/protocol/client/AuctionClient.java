@@ -94,7 +94,7 @@ public final class AuctionClient {
         NodeRef here = new NodeRef(new Uid(host.random() | 1), host.wallClockMs(), host.address(), settings.name(), ProcessIdentity.UNKNOWN);
         self = here.peer();
         Links links = factory.create(here, new Dispatcher());
-        context = new ClientContext(host, links, settings);
+        context = ClientContext.of(host, links, settings);
         calls = new ServerCalls(host, links, settings);
         faults = new FaultCalls(host, links, settings.timeoutMs());
         items = new ItemCalls(calls);

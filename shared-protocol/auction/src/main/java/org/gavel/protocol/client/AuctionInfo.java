@@ -36,15 +36,6 @@ public record AuctionInfo(String auctionId, long group, String itemId, String ti
      * @param unconfirmed the further bids that those in reach have stored, or null
      */
     public record Copies(int here, int total, List<String> missing, boolean mayRunElsewhere, UnconfirmedBids unconfirmed) {
-        /** Creates the replicas of an auction without unconfirmed bids. */
-        public Copies(int here, int total, List<String> missing, boolean mayRunElsewhere) {
-            this(here, total, missing, mayRunElsewhere, null);
-        }
-
-        /** Creates the replicas of an auction that is known to be paused. */
-        public Copies(int here, int total, List<String> missing) {
-            this(here, total, missing, false);
-        }
     }
 
     /** Creates an auction without a currency, which counts as reported if it has a price, a bid or time left. */

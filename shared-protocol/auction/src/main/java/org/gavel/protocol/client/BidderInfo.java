@@ -10,9 +10,4 @@ import com.google.gson.annotations.JsonAdapter;
  * @param bids the number of accepted bids
  * @param bill the lowest paddle of this bidder's merged bill in a running sale, or null
  */
-public record BidderInfo(int paddle, String uid, String name, long bids, @JsonAdapter(NotInJson.class) Integer bill) {
-    /** Creates a bidder whose bill is not merged. */
-    public BidderInfo(int paddle, String uid, String name, long bids) {
-        this(paddle, uid, name, bids, null);
-    }
-}
+public record BidderInfo(int paddle, String uid, String name, long bids, @JsonAdapter(NotInJson.class) Integer bill) {}

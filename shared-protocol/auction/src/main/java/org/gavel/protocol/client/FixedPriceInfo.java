@@ -36,11 +36,6 @@ public record FixedPriceInfo(
         }
     }
 
-    /** Creates an offer whose purchases have no corrections. */
-    public FixedPriceInfo(long priceCents, Integer quantity, int sold, List<Purchase> purchases) {
-        this(priceCents, quantity, sold, purchases, null);
-    }
-
     /** Returns null unless the lot has a fixed price. */
     public static FixedPriceInfo of(LotState state, Function<Uid, Participant> bidders) {
         SaleLot lot = state.lot();

@@ -25,38 +25,6 @@ public record ItemEdit(
         Long buyNowCents,
         boolean removeBuyNow,
         String currency) {
-    /** Creates an edit that leaves the currency as it is. */
-    public ItemEdit(
-            String title,
-            String description,
-            Long startPriceCents,
-            Long incrementCents,
-            Long reserveCents,
-            boolean removeReserve,
-            Long buyNowCents,
-            boolean removeBuyNow) {
-        this(
-                title,
-                description,
-                startPriceCents,
-                incrementCents,
-                reserveCents,
-                removeReserve,
-                buyNowCents,
-                removeBuyNow,
-                null);
-    }
-
-    /** Creates an edit that leaves the buy-now price as it is. */
-    public ItemEdit(
-            String title,
-            String description,
-            Long startPriceCents,
-            Long incrementCents,
-            Long reserveCents,
-            boolean removeReserve) {
-        this(title, description, startPriceCents, incrementCents, reserveCents, removeReserve, null, false);
-    }
 
     /** Returns the changed item, which has not been validated. */
     public Item applyTo(Item item) {
@@ -77,7 +45,7 @@ public record ItemEdit(
 
     /** Returns why no item may have these values, or nothing if they are valid. */
     public Optional<String> complaint() {
-        return applyTo(new Item("any", "Any item", null, 0, 1, null)).complaint();
+        return applyTo(Item.of("any", "Any item", null, 0, 1, null)).complaint();
     }
 
     /** Returns the form that requests and log entries carry. */

@@ -29,24 +29,6 @@ public record NewItem(
     /** Leaves room for a suffix that makes the ID unique. */
     private static final int DERIVED_ID_CHARS_MAX = Item.ID_CHARS_MAX - 8;
 
-    /** Creates an item without a currency. */
-    public NewItem(
-            String id,
-            String title,
-            String description,
-            long startPriceCents,
-            long incrementCents,
-            Long reserveCents,
-            Long buyNowCents) {
-        this(id, title, description, startPriceCents, incrementCents, reserveCents, buyNowCents, null);
-    }
-
-    /** Creates an item without a buy-now price. */
-    public NewItem(
-            String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents) {
-        this(id, title, description, startPriceCents, incrementCents, reserveCents, null);
-    }
-
     /** Returns why the item cannot be auctioned, or nothing if it can. */
     public Optional<String> complaint() {
         return candidate(1).complaint();

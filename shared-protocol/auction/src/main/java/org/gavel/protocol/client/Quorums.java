@@ -31,23 +31,12 @@ public record Quorums(
         List<GroupVerdict> groups,
         List<KeptDownNode> keptDown) {
     /** Stands in where a status says nothing about its groups. */
-    public static final Quorums UNKNOWN = new Quorums(false, false, Map.of());
+    public static final Quorums UNKNOWN = new Quorums(false, false, Map.of(), false, false, null, null);
 
     public Quorums {
         acceptors = acceptors == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(acceptors));
         groups = groups == null ? List.of() : List.copyOf(groups);
         keptDown = keptDown == null ? List.of() : List.copyOf(keptDown);
-    }
-
-    /** Describes a cluster without a verdict on any group. */
-    public Quorums(
-            boolean writable, boolean split, Map<String, List<String>> acceptors, boolean settled, boolean blocked) {
-        this(writable, split, acceptors, settled, blocked, null, null);
-    }
-
-    /** Describes a cluster that is no event, or whose voters are changing. */
-    public Quorums(boolean writable, boolean split, Map<String, List<String>> acceptors) {
-        this(writable, split, acceptors, false, false);
     }
 
     public GroupVerdict ring() {
@@ -59,7 +48,7 @@ public record Quorums(
         return groups.stream()
                 .filter(one -> one.auctionId().equals(auctionId))
                 .findFirst()
-                .orElseGet(() -> new GroupVerdict(auctionId, GroupState.UNKNOWN));
+                .orElseGet(() -> new GroupVerdict(auctionId, GroupState.UNKNOWN, "", false));
     }
 
     /** Returns the reachable acceptors of an auction, or none if it is not listed. */

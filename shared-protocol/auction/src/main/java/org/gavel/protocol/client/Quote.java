@@ -10,10 +10,5 @@ package org.gavel.protocol.client;
  * @param buyNowCents the buy-now price while it is offered, or null
  */
 public record Quote(long priceCents, long minimumCents, boolean leads, Long maximumCents, Long buyNowCents) {
-    public static final Quote UNKNOWN = new Quote(Outcome.ABSENT, Outcome.ABSENT, false);
-
-    /** Creates a quote without a maximum or a buy-now price. */
-    public Quote(long priceCents, long minimumCents, boolean leads) {
-        this(priceCents, minimumCents, leads, null, null);
-    }
+    public static final Quote UNKNOWN = new Quote(Outcome.ABSENT, Outcome.ABSENT, false, null, null);
 }

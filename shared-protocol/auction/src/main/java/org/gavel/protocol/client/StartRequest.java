@@ -16,13 +16,8 @@ public record StartRequest(String itemId, long durationMs, String sellerName, Lo
         currency = currency == null || currency.isEmpty() ? null : currency;
     }
 
-    /** Creates a request whose prices name no currency. */
-    public StartRequest(String itemId, long durationMs, String sellerName, Long startPriceCents, Long reserveCents, boolean houseSells) {
-        this(itemId, durationMs, sellerName, startPriceCents, reserveCents, houseSells, null);
-    }
-
     public static StartRequest of(String itemId, long durationMs) {
-        return new StartRequest(itemId, durationMs, null, null, null, false);
+        return new StartRequest(itemId, durationMs, null, null, null, false, null);
     }
 
     StartRequest withSellerName(String name) {

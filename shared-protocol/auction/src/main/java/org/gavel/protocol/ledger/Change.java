@@ -22,11 +22,6 @@ public sealed interface Change {
      *     does not say, as before log format 20
      */
     record Correction(Hammer hammer, Bidder buyer, Long priceCents, Boolean secondChance) implements Change {
-        /** Creates a correction that does not say whether it is a second chance. */
-        public Correction(Hammer hammer, Bidder buyer, Long priceCents) {
-            this(hammer, buyer, priceCents, null);
-        }
-
         @Override
         public List<Bidder> bidders() {
             return Stream.ofNullable(buyer).toList();

@@ -12,11 +12,6 @@ import java.util.List;
  * @param allNames the name, followed by those of the guests whose bills were merged into this one
  */
 public record Guest(String name, List<Integer> paddles, String label, List<Bidder> bidders, String allNames) {
-    /** Creates a guest into whose bill no other is merged. */
-    public Guest(String name, List<Integer> paddles, String label, List<Bidder> bidders) {
-        this(name, paddles, label, bidders, name);
-    }
-
     /** Returns the lowest paddle, or 0 if the guest has none. */
     public int paddle() {
         return paddles.isEmpty() ? 0 : paddles.get(0);

@@ -26,8 +26,8 @@ final class Guests {
      * @param appearances lacks the later mentions of settled bidders, which make no difference
      */
     private record Member(Guest guest, String labelKey, String nameKey, Appearances appearances) {
-        Member(Guest guest, String labelKey, Appearances appearances) {
-            this(guest, labelKey, Names.key(guest.name()), appearances);
+        static Member of(Guest guest, String labelKey, Appearances appearances) {
+            return new Member(guest, labelKey, Names.key(guest.name()), appearances);
         }
     }
 
@@ -86,7 +86,7 @@ final class Guests {
             String label = one.label()
                     + (uses.get(key) == 1 ? "" : " (" + one.reference().id().shortForm() + ")");
             Guest guest = new Guest(one.name(), one.paddles(), label, one.bidders(), one.allNames());
-            members.add(new Member(guest, key, appearances.get(members.size())));
+            members.add(Member.of(guest, key, appearances.get(members.size())));
         }
         return members;
     }
@@ -108,7 +108,7 @@ final class Guests {
         if (named.size() > 1 || found.size() != 1) {
             return Optional.empty();
         }
-        Member next = new Member(found.get(0), Names.storedKey(found.get(0).label()), appearances);
+        Member next = Member.of(found.get(0), Names.storedKey(found.get(0).label()), appearances);
         boolean isAlone = next.guest.paddles().stream()
                 .flatMap(paddle -> byPaddle.getOrDefault(paddle, List.of()).stream())
                 .allMatch(holder -> holder == position);

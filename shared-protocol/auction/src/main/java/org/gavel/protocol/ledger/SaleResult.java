@@ -58,39 +58,9 @@ public record SaleResult(
             boolean fixedPrice,
             int quantity,
             String category) {
-        /** Creates a lot without a category. */
-        public Lot(
-                String lot,
-                String title,
-                String seller,
-                State state,
-                String reason,
-                Bid winner,
-                Bid runnerUp,
-                long hammers,
-                long valueCents,
-                boolean fixedPrice,
-                int quantity) {
-            this(lot, title, seller, state, reason, winner, runnerUp, hammers, valueCents, fixedPrice, quantity, "");
-        }
-
-        /** Creates a lot without a quantity. */
-        public Lot(
-                String lot,
-                String title,
-                String seller,
-                State state,
-                String reason,
-                Bid winner,
-                Bid runnerUp,
-                long hammers,
-                long valueCents,
-                boolean fixedPrice) {
-            this(lot, title, seller, state, reason, winner, runnerUp, hammers, valueCents, fixedPrice, 0);
-        }
 
         /** Creates a lot that is auctioned and has no stated value. */
-        public Lot(
+        public static Lot of(
                 String lot,
                 String title,
                 String seller,
@@ -99,7 +69,7 @@ public record SaleResult(
                 Bid winner,
                 Bid runnerUp,
                 long hammers) {
-            this(lot, title, seller, state, reason, winner, runnerUp, hammers, 0, false);
+            return new Lot(lot, title, seller, state, reason, winner, runnerUp, hammers, 0, false, 0, "");
         }
 
         public Lot withDetails(long statedValueCents, boolean hasFixedPrice) {
@@ -135,11 +105,11 @@ public record SaleResult(
         }
 
         public static Lot sold(String lot, String title, String seller, Bid winner, Bid runnerUp, long hammers) {
-            return new Lot(lot, title, seller, State.SOLD, "", winner, runnerUp, hammers);
+            return Lot.of(lot, title, seller, State.SOLD, "", winner, runnerUp, hammers);
         }
 
         public static Lot notSold(String lot, String title, String seller, State state, String reason) {
-            return new Lot(lot, title, seller, state, reason, null, null, 0);
+            return Lot.of(lot, title, seller, state, reason, null, null, 0);
         }
     }
 

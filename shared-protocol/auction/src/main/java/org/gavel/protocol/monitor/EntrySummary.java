@@ -17,15 +17,11 @@ public record EntrySummary(String kind, Long cents, String node) {
     public static final String START = "start";
 
     /** A command that is not described further. */
-    public static final EntrySummary COMMAND = new EntrySummary("command", null);
+    public static final EntrySummary COMMAND = new EntrySummary("command", null, null);
     /** A committed command that the auction's rules have rejected. */
-    public static final EntrySummary REJECTED = new EntrySummary("rejected", null);
+    public static final EntrySummary REJECTED = new EntrySummary("rejected", null, null);
 
     private static final Set<String> NOTABLE = Set.of("bid", ADMIT, EVICT, START);
-
-    public EntrySummary(String kind, Long cents) {
-        this(kind, cents, null);
-    }
 
     /** Returns whether a short view of the log shows this entry, instead of only counting it. */
     public boolean isNotable() {

@@ -7,8 +7,4 @@ import java.util.List;
  *
  * @param changes what a configuration entry changes, such as "grove joins"; null in a status and for other entries
  */
-public record LogLine(long index, long epoch, EntrySummary summary, List<String> changes) {
-    public LogLine(long index, long epoch, EntrySummary summary) {
-        this(index, epoch, summary, null);
-    }
-}
+public record LogLine(long index, long epoch, EntrySummary summary, List<String> changes) {}

@@ -47,15 +47,6 @@ public record NodeStatus(String uid, String name, String address, long incarnati
      * @param earlier the last notable entries before the tail, oldest first, and the entries that begin the last epochs; null if the tail suffices
      */
     public record LogStatus(String role, long epoch, long lastIndex, long commitIndex, List<String> tail, String notice, List<EntrySummary> entries, List<LogLine> earlier) {
-        /** Describes only the tail of a log. */
-        public LogStatus(String role, long epoch, long lastIndex, long commitIndex, List<String> tail, String notice, List<EntrySummary> entries) {
-            this(role, epoch, lastIndex, commitIndex, tail, notice, entries, null);
-        }
-
-        /** Describes a log without saying what its entries are. */
-        public LogStatus(String role, long epoch, long lastIndex, long commitIndex, List<String> tail, String notice) {
-            this(role, epoch, lastIndex, commitIndex, tail, notice, null);
-        }
     }
 
     /** One monitored peer. */
@@ -80,23 +71,6 @@ public record NodeStatus(String uid, String name, String address, long incarnati
      */
     public record Details(boolean allowFaults, long heartbeatMs, List<ElectionReport> elections, LinkReport link, LogReport ringLog, LogReport auctionLog,
                           int participants, List<Doubt> suspicionWhys, Boolean supervised, List<InjectedFault> faults, String hostName, List<OtherAuction> otherAuctions, int ringSize) {
-        /** Describes a node without the size of its ring. */
-        public Details(boolean allowFaults, long heartbeatMs, List<ElectionReport> elections, LinkReport link, LogReport ringLog, LogReport auctionLog,
-                int participants, List<Doubt> suspicionWhys, Boolean supervised, List<InjectedFault> faults, String hostName, List<OtherAuction> otherAuctions) {
-            this(allowFaults, heartbeatMs, elections, link, ringLog, auctionLog, participants, suspicionWhys, supervised, faults, hostName, otherAuctions, 0);
-        }
-
-        /** Describes a node that serves one auction at most. */
-        public Details(boolean allowFaults, long heartbeatMs, List<ElectionReport> elections, LinkReport link, LogReport ringLog, LogReport auctionLog,
-            int participants, List<Doubt> suspicionWhys, Boolean supervised, List<InjectedFault> faults, String hostName) {
-            this(allowFaults, heartbeatMs, elections, link, ringLog, auctionLog, participants, suspicionWhys, supervised, faults, hostName, null);
-        }
-
-        /** Describes a node without a supervisor and without faults. */
-        public Details(boolean allowFaults, long heartbeatMs, List<ElectionReport> elections, LinkReport link, LogReport ringLog, LogReport auctionLog,
-                       int participants, List<Doubt> suspicionWhys) {
-            this(allowFaults, heartbeatMs, elections, link, ringLog, auctionLog, participants, suspicionWhys, null, null, null);
-        }
     }
 
     /** A further auction of a node, with the fields that a status and its details have for the first. */
@@ -160,15 +134,7 @@ public record NodeStatus(String uid, String name, String address, long incarnati
      * @param state the node's part in the group; null in a recording from before version 0.7
      */
     public record LogReport(long promisedEpoch, long firstIndex, String leader, List<Holder> holders, Long endsInMs, Replicas replicas, GroupReport.State state) {
-
-        /** Describes a log without its table of replicas. */
-        public LogReport(long promisedEpoch, long firstIndex, String leader, List<Holder> holders, Long endsInMs) {
-            this(promisedEpoch, firstIndex, leader, holders, endsInMs, null, null);
-        }
-        /** Describes a log without a clock. */
-        public LogReport(long promisedEpoch, long firstIndex, String leader, List<Holder> holders) {
-            this(promisedEpoch, firstIndex, leader, holders, null);
-        } }
+ }
 
     /** @param heldIndex -1 while unknown; {@code lag} in entries */
     public record Holder(String uid, boolean acceptor, boolean up, long heldIndex, long lag) { }

@@ -16,7 +16,7 @@ import org.gavel.protocol.replication.Replicas;
  */
 public final class StatusReports {
     /** A recording may lack a member's log. */
-    private static final LogStatus NO_LOG = new LogStatus("follower", 0, 0, 0, List.of(), "");
+    private static final LogStatus NO_LOG = new LogStatus("follower", 0, 0, 0, List.of(), "", null, null);
 
     private StatusReports() {}
 

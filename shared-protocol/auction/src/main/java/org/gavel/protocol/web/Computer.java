@@ -43,11 +43,6 @@ public record Computer(Uid id, String name, Platform platform, List<Uid> nodes, 
         nodes = List.copyOf(nodes);
     }
 
-    /** Describes a computer that keeps its copies if it leaves. */
-    public Computer(Uid id, String name, Platform platform, List<Uid> nodes, boolean leaving) {
-        this(id, name, platform, nodes, leaving ? Departure.KEEP_COPIES : Departure.NONE);
-    }
-
     public boolean leaving() {
         return departure != Departure.NONE;
     }

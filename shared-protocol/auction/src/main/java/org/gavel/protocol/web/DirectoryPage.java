@@ -26,17 +26,6 @@ public record DirectoryPage(
         List<WebAddress> addresses,
         List<String> earlierUrls,
         EventProfile event) {
-    /** Creates a page of a cluster that is not a hosted event. */
-    public DirectoryPage(
-            Position next,
-            boolean more,
-            List<WebGuest> guests,
-            List<LotPicture> pictures,
-            List<WebAddress> addresses,
-            List<String> earlierUrls) {
-        this(next, more, guests, pictures, addresses, earlierUrls, EventProfile.NONE);
-    }
-
     /**
      * How far a client has read. Versions are comparable only within one epoch of one ring, because an operator who
      * forgets nodes may lose the latest changes. A client therefore starts again in each epoch.
@@ -74,7 +63,7 @@ public record DirectoryPage(
 
     /** Returns the answer for a client that lacks nothing. */
     public static DirectoryPage unchanged(Position known) {
-        return new DirectoryPage(known, false, List.of(), List.of(), List.of(), List.of());
+        return new DirectoryPage(known, false, List.of(), List.of(), List.of(), List.of(), EventProfile.NONE);
     }
 
     public JsonObject toJson() {

@@ -63,7 +63,8 @@ public final class WebDirectory {
     public static WebDirectory of(
             String joinCode, List<WebGuest> guests, List<LotPicture> pictures, List<WebAddress> addresses) {
         DirectoryPage.Position first = new DirectoryPage.Position(1, 1, 1);
-        return empty(joinCode).with(new DirectoryPage(first, false, guests, pictures, addresses, List.of()));
+        return empty(joinCode)
+                .with(new DirectoryPage(first, false, guests, pictures, addresses, List.of(), EventProfile.NONE));
     }
 
     /** Returns the directory that results from the answer to a request with this directory's position. */

@@ -3,6 +3,7 @@ package org.gavel.protocol.auction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.gavel.protocol.auction.Outcome.Result;
 import org.gavel.protocol.auction.state.AuctionSnapshot;
@@ -65,7 +66,7 @@ class AuctionPropertyTest {
         if (!outcome.accepted()) {
             AuctionSnapshot now = after.snapshot();
             assertThat(outcome.reason()).isNotEmpty();
-            assertThat(new AuctionSnapshot(now.terms(), now.phase(), now.standing(), now.leadingBid(), before.timeMs(), now.sold(), now.reason(), now.participants(), now.sale()))
+            assertThat(new AuctionSnapshot(now.terms(), now.phase(), now.standing(), now.leadingBid(), before.timeMs(), now.sold(), now.reason(), now.participants(), now.sale(), HighBid.PLAIN, List.of(), -1))
                     .as("only time moves").isEqualTo(before);
         }
         if (before.phase().isOver()) {
@@ -90,7 +91,7 @@ class AuctionPropertyTest {
     private static byte[] body(SplittableRandom random, AuctionState state) {
         switch (random.nextInt(12)) {
             case 0 -> {
-                Item item = new Item("lamp", "Lamp \u00e4", random.nextBoolean() ? "d" : null, random.nextInt(500), 1 + random.nextInt(50),
+                Item item = Item.of("lamp", "Lamp \u00e4", random.nextBoolean() ? "d" : null, random.nextInt(500), 1 + random.nextInt(50),
                         random.nextBoolean() ? Long.valueOf(random.nextInt(3_000)) : null);
                 return AuctionCommand.open(new AuctionTerms("lamp-1", item, new Uid(1 + random.nextInt(6)), "s", 1 + random.nextInt(4_000),
                         random.nextInt(3) * 100L));

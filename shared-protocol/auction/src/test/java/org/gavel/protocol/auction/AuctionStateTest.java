@@ -25,7 +25,7 @@ class AuctionStateTest {
 
     private static AuctionState opened(Long reserveCents, long extendWindowMs) {
         AuctionState state = new AuctionState();
-        Item item = new Item("lamp", "Lamp", null, 40_00, 5_00, reserveCents);
+        Item item = Item.of("lamp", "Lamp", null, 40_00, 5_00, reserveCents);
         Outcome outcome = state.apply(0, CommandId.NONE,
                 AuctionCommand.open(new AuctionTerms("lamp-3", item, SELLER, "Mika", DURATION_MS, extendWindowMs)));
         assertThat(outcome.accepted()).isTrue();
@@ -220,7 +220,7 @@ class AuctionStateTest {
 
     @Test
     void shouldOpenOnce() {
-        Item other = new Item("globe", "Globe", null, 1, 1, null);
+        Item other = Item.of("globe", "Globe", null, 1, 1, null);
         Outcome again = auction.apply(1, CommandId.NONE, AuctionCommand.open(new AuctionTerms("globe-4", other, BOB, "Bob", 5, 0)));
         assertThat(again.result()).isEqualTo(Result.VOID);
         assertThat(auction.terms().auctionId()).isEqualTo("lamp-3");

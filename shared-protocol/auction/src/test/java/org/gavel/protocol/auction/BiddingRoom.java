@@ -47,7 +47,7 @@ final class BiddingRoom {
                     Steps.USUAL,
                     lot("1", startCents, incrementCents, reserveCents, buyNowCents));
         }
-        Item item = new Item("lamp", "Lamp", null, startCents, incrementCents, reserveCents == 0 ? null : reserveCents)
+        Item item = Item.of("lamp", "Lamp", null, startCents, incrementCents, reserveCents == 0 ? null : reserveCents)
                 .withBuyNow(buyNowCents == 0 ? null : buyNowCents);
         return new BiddingRoom().opened(item, END_MS);
     }

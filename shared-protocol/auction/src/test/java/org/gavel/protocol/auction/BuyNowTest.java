@@ -115,7 +115,7 @@ class BuyNowTest {
 
     @Test
     void shouldRequireAPriceOfAtLeastTheStartPriceAndTheReserve() {
-        Item item = new Item("lamp", "Lamp", null, 5_00, 1_00, 9_00L);
+        Item item = Item.of("lamp", "Lamp", null, 5_00, 1_00, 9_00L);
 
         assertThat(item.withBuyNow(9_00L).complaint()).isEmpty();
         assertThat(item.withBuyNow(8_99L).complaint().orElseThrow()).contains("8.99 is below the reserve of 9.00");
@@ -126,7 +126,7 @@ class BuyNowTest {
 
     @Test
     void shouldDropThePriceWhenAStartRaisesTheOtherPricesAboveIt() {
-        Item item = new Item("lamp", "Lamp", null, 5_00, 1_00, null).withBuyNow(80_00L);
+        Item item = Item.of("lamp", "Lamp", null, 5_00, 1_00, null).withBuyNow(80_00L);
 
         assertThat(item.withPrices(80_00L, null).buyNowCents()).isEqualTo(80_00);
         assertThat(item.withPrices(null, 80_01L).buyNowCents()).isNull();

@@ -178,7 +178,7 @@ class FixedPriceTest {
         room.send(BiddingRoom.CLERK, three.toBytes());
 
         assertThat(room.send(BiddingRoom.CLERK, three.toBytes()).why().code()).isEqualTo("bid-repeated");
-        RelayedBid one = new RelayedBid(guest, "Gil", 600, 1, BidKind.BUY_NOW, "1", 10_00);
+        RelayedBid one = new RelayedBid(guest, "Gil", 600, 1, BidKind.BUY_NOW, "1", 10_00, 1);
         assertThat(room.send(BiddingRoom.CLERK, one.toBytes()).why().code()).isEqualTo("key-reused");
         assertThat(room.lot().purchases().sold()).isEqualTo(3);
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ItemTest {
     private static Item item(String id, long start, long increment, Long reserve) {
-        return new Item(id, "A lamp", null, start, increment, reserve);
+        return Item.of(id, "A lamp", null, start, increment, reserve);
     }
 
     @ParameterizedTest
@@ -38,19 +38,19 @@ class ItemTest {
 
     @Test
     void shouldRefuseTextsThatAreBlankLongOrHoldControls() {
-        assertThat(new Item("a", " ", null, 0, 1, null).complaint()).isPresent();
-        assertThat(new Item("a", "x".repeat(121), null, 0, 1, null).complaint()).isPresent();
-        assertThat(new Item("a", "x\u001b[2J", null, 0, 1, null).complaint()).isPresent();
-        assertThat(new Item("a", "x", "y".repeat(401), 0, 1, null).complaint()).isPresent();
-        assertThat(new Item("a", null, null, 0, 1, null).complaint()).isPresent();
-        assertThat(new Item("a", "two\nlines", null, 0, 1, null).complaint()).isPresent();
-        assertThat(new Item("a", "x", "two\nlines", 0, 1, null).complaint()).isEmpty();
-        assertThat(new Item("a", "x", "two\rlines", 0, 1, null).complaint()).isPresent();
+        assertThat(Item.of("a", " ", null, 0, 1, null).complaint()).isPresent();
+        assertThat(Item.of("a", "x".repeat(121), null, 0, 1, null).complaint()).isPresent();
+        assertThat(Item.of("a", "x\u001b[2J", null, 0, 1, null).complaint()).isPresent();
+        assertThat(Item.of("a", "x", "y".repeat(401), 0, 1, null).complaint()).isPresent();
+        assertThat(Item.of("a", null, null, 0, 1, null).complaint()).isPresent();
+        assertThat(Item.of("a", "two\nlines", null, 0, 1, null).complaint()).isPresent();
+        assertThat(Item.of("a", "x", "two\nlines", 0, 1, null).complaint()).isEmpty();
+        assertThat(Item.of("a", "x", "two\rlines", 0, 1, null).complaint()).isPresent();
     }
 
     @Test
     void shouldComeBackFromJson() throws MalformedException {
-        for (Item item : new Item[] {item("lamp", 40_00, 5_00, null), new Item("globe", "\"Globe\" \u00e4\ud83c\udf0d", "round", 0, 1, 10L)}) {
+        for (Item item : new Item[] {item("lamp", 40_00, 5_00, null), Item.of("globe", "\"Globe\" \u00e4\ud83c\udf0d", "round", 0, 1, 10L)}) {
             assertThat(Item.fromJson(JsonFields.parse(JsonFields.bytes(item.toJson()), "it"))).isEqualTo(item);
         }
     }

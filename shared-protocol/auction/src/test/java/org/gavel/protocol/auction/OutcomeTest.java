@@ -16,7 +16,7 @@ class OutcomeTest {
     private static final Uid ANA = new Uid(0xA);
 
     private static Outcome bid(String name, String reason) {
-        return new Outcome("bid", reason.isEmpty() ? Outcome.Result.ACCEPTED : Outcome.Result.REJECTED, ANA, name, 125_00,
+        return Outcome.of("bid", reason.isEmpty() ? Outcome.Result.ACCEPTED : Outcome.Result.REJECTED, ANA, name, 125_00,
                 new Standing(125_00, ANA, name, 130_00, 7, 60_000), false, reason);
     }
 
@@ -35,10 +35,10 @@ class OutcomeTest {
 
     @Test
     void shouldNameTheWinnerOfAClose() {
-        Outcome closed = new Outcome("closed", Outcome.Result.ACCEPTED, Uid.NOBODY, "", 0, new Standing(10, ANA, "Ana", 15, 1, 5), true, "");
+        Outcome closed = Outcome.of("closed", Outcome.Result.ACCEPTED, Uid.NOBODY, "", 0, new Standing(10, ANA, "Ana", 15, 1, 5), true, "");
         assertThat(json(closed).get("winner").getAsString()).isEqualTo(ANA.toString());
         assertThat(json(closed).get("sold").getAsBoolean()).isTrue();
-        Outcome unsold = new Outcome("closed", Outcome.Result.ACCEPTED, Uid.NOBODY, "", 0, new Standing(10, ANA, "Ana", 15, 1, 5), false, "reserve");
+        Outcome unsold = Outcome.of("closed", Outcome.Result.ACCEPTED, Uid.NOBODY, "", 0, new Standing(10, ANA, "Ana", 15, 1, 5), false, "reserve");
         assertThat(json(unsold).get("winner").getAsString()).isEmpty();
     }
 

@@ -31,7 +31,7 @@ class QuoteTest {
     /** The auction ends after a second, which is the time of the log's eleventh entry. */
     @BeforeEach
     void open() {
-        Item lamp = new Item("lamp", "Lamp", null, 1_000, 500, null);
+        Item lamp = Item.of("lamp", "Lamp", null, 1_000, 500, null);
         house.append(
                 state,
                 Uid.NOBODY,
@@ -79,13 +79,13 @@ class QuoteTest {
 
     @Test
     void shouldReturnTheLatestPriceWithoutJoining() {
-        assertThat(quote()).as("from the snapshot").isEqualTo(new Quote(1_000, 1_000, false));
+        assertThat(quote()).as("from the snapshot").isEqualTo(new Quote(1_000, 1_000, false, null, null));
         happens(NOA, AuctionCommand.bid(5_000, null));
-        assertThat(quote()).isEqualTo(new Quote(5_000, 5_500, false));
+        assertThat(quote()).isEqualTo(new Quote(5_000, 5_500, false, null, null));
         happens(MIKA, AuctionCommand.bid(5_500, null));
-        assertThat(quote()).isEqualTo(new Quote(5_500, 6_000, true));
+        assertThat(quote()).isEqualTo(new Quote(5_500, 6_000, true, null, null));
         deliver(house::appendEmpty);
-        assertThat(quote()).isEqualTo(new Quote(5_500, 6_000, true));
+        assertThat(quote()).isEqualTo(new Quote(5_500, 6_000, true, null, null));
         assertThat(house.log).as("nothing was asked of the auction").hasSize(4);
     }
 
@@ -125,7 +125,7 @@ class QuoteTest {
         });
 
         assertThat(first.got).filteredOn(Message.Attach.class::isInstance).hasSize(2);
-        assertThat(quote()).isEqualTo(new Quote(5_000, 5_500, false));
+        assertThat(quote()).isEqualTo(new Quote(5_000, 5_500, false, null, null));
     }
 
     @Test

@@ -56,7 +56,8 @@ class SecretMaximumTest {
                     sender = Uid.NOBODY;
                     body = AuctionCommand.close();
                 }
-                case 1 -> body = new RelayedBid(ANNA, "Anna", 900, step, BidKind.MAXIMUM, lot, secretCents).toBytes();
+                case 1 ->
+                    body = new RelayedBid(ANNA, "Anna", 900, step, BidKind.MAXIMUM, lot, secretCents, 1).toBytes();
                 case 2, 3 -> {
                     sender = new Uid(3 + random.nextInt(2));
                     BidKind kind = BidKind.values()[random.nextInt(BidKind.values().length)];
@@ -67,7 +68,7 @@ class SecretMaximumTest {
                     String type = CLERK_COMMANDS.get(random.nextInt(CLERK_COMMANDS.size()));
                     // Accepting lot 3 would sell it at the maximum, which is then its price.
                     lot = type.equals("accept") && lot.equals("3") ? "2" : lot;
-                    body = new SaleWord(type, lot, 0, 0, "", List.of()).toBytes();
+                    body = new SaleWord(type, lot, 0, 0, "", List.of(), 0, 1, 0, 0, "").toBytes();
                 }
             }
             byte[] outcome = state.apply(step * 1_000L, new CommandId(sender, 1, step), body)
@@ -82,7 +83,7 @@ class SecretMaximumTest {
 
     private static AuctionState open(String way) {
         Item item = way.equals("single")
-                ? new Item("lamp", "Lamp", null, 10_00, 1_00, 30_00L)
+                ? Item.of("lamp", "Lamp", null, 10_00, 1_00, 30_00L)
                 : Item.ofSale("fair", "Fair", new SaleTerms(SaleWay.valueOf(way), 40_000, 0, 0, 0, "", Steps.USUAL));
         AuctionState state = new AuctionState();
         AuctionTerms terms = new AuctionTerms(item.id() + "-1", item, CLERK, "Clara", 100_000, 0);

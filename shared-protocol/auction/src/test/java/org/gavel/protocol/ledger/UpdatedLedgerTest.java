@@ -207,8 +207,8 @@ class UpdatedLedgerTest {
                     new Change.Collection(
                             bidder(),
                             List.of(any(hammers).address(), any(hammers).address()));
-                case 6, 7 -> new Change.Correction(any(hammers), bidder(), random.nextBoolean() ? null : cents());
-                case 8 -> new Change.Correction(any(hammers), null, cents());
+                case 6, 7 -> new Change.Correction(any(hammers), bidder(), random.nextBoolean() ? null : cents(), null);
+                case 8 -> new Change.Correction(any(hammers), null, cents(), null);
                 case 9 -> new Change.Voiding(any(hammers));
                 case 10, 11 -> naming();
                 case 12 ->

@@ -114,7 +114,7 @@ class WatchersTest {
 
     static NodeStatus status() {
         return new NodeStatus("0000000000000001", "amber", "10.0.0.1:4000", 5, "member", "idle", "", "1.2", 1, "0000000000000002", false, "", "", List.of(),
-            "IDLE", new NodeStatus.LogStatus("follower", 1, 9, 8, List.of("1.8+", "1.9-"), ""), null, List.of(new NodeStatus.Heard("0000000000000002", 30)), 4, 0, 1, null);
+            "IDLE", new NodeStatus.LogStatus("follower", 1, 9, 8, List.of("1.8+", "1.9-"), "", null, null), null, List.of(new NodeStatus.Heard("0000000000000002", 30)), 4, 0, 1, null);
     }
 
     private static NodeRef ref(SimulatedHost host, long uid) {

@@ -12,12 +12,7 @@ import java.util.Objects;
  * @param home        random number of the data directory that it holds locked; 0 without one
  */
 public record ProcessIdentity(String host, long pid, long startTicks, long home) {
-    public static final ProcessIdentity UNKNOWN = new ProcessIdentity("", 0, 0);
-
-    /** Without a data directory. */
-    public ProcessIdentity(String host, long pid, long startTicks) {
-        this(host, pid, startTicks, 0);
-    }
+    public static final ProcessIdentity UNKNOWN = new ProcessIdentity("", 0, 0, 0);
 
     /** What it remembers is on a disk: its next process goes on with that, under the same incarnation, and nobody may take its end for the end of its copies. */
     public boolean isLasting() {

@@ -24,7 +24,7 @@ class RingViewTest {
     private final RingView view = RingView.founding(-77, 4, List.of(member(A, 1), member(B, 1), member(C, 1)), C);
 
     private static Member member(Uid uid, long incarnation) {
-        ProcessIdentity process = incarnation > 1 ? new ProcessIdentity("boot/7", 42, 1234) : ProcessIdentity.UNKNOWN;
+        ProcessIdentity process = incarnation > 1 ? new ProcessIdentity("boot/7", 42, 1234, 0) : ProcessIdentity.UNKNOWN;
         return new Member(new NodeRef(uid, incarnation, new Address(0x7f000001, 4000), "n\u00e4me", process), -5 - uid.value());
     }
 

@@ -77,7 +77,7 @@ public final class VirtualNetwork {
     }
 
     public static NodeRef node(long uid, long incarnation, int port) {
-        return new NodeRef(new Uid(uid), incarnation, new Address(0x7f000001, port), "", new ProcessIdentity("virtual", port, incarnation));
+        return new NodeRef(new Uid(uid), incarnation, new Address(0x7f000001, port), "", new ProcessIdentity("virtual", port, incarnation, 0));
     }
 
     public Party party(NodeRef ref) {

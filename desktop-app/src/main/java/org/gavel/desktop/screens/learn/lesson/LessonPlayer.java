@@ -242,7 +242,7 @@ public final class LessonPlayer {
             doneMs = now;
             end(step);
             if (!done) {
-                lines.add(new Line(Kind.TROUBLE, "That did not happen within a minute. The lesson continues."));
+                lines.add(Line.of(Kind.TROUBLE, "That did not happen within a minute. The lesson continues."));
             }
         }
         return isFollowedByStep()
@@ -280,24 +280,24 @@ public final class LessonPlayer {
     private void show(Part next) {
         if (next instanceof Text text) {
             if (text.when() == When.ALWAYS || right != null && right == (text.when() == When.RIGHT)) {
-                lines.add(new Line(Kind.TEXT, Placeholder.fill(text.text(), cluster)));
+                lines.add(Line.of(Kind.TEXT, Placeholder.fill(text.text(), cluster)));
             }
         } else if (next instanceof Lesson.Term term) {
-            lines.add(new Line(Kind.TERM, Placeholder.fill(term.text(), cluster)));
+            lines.add(Line.of(Kind.TERM, Placeholder.fill(term.text(), cluster)));
         } else if (next instanceof Question asked) {
             question = asked;
             choices = asked.measure().kind() == Measure.Kind.NODE
                     ? asked.measure().nodes(cluster)
                     : asked.choices();
             questionText = Placeholder.fill(asked.text(), cluster);
-            lines.add(new Line(Kind.QUESTION, questionText));
+            lines.add(Line.of(Kind.QUESTION, questionText));
             state = State.ASKING;
         } else if (next instanceof Step begun) {
             step = begun;
             stepMs = cluster.world().nowMs();
             String sentence = begun.action().begin(cluster);
             if (!sentence.isEmpty()) {
-                lines.add(new Line(Kind.STEP, sentence));
+                lines.add(Line.of(Kind.STEP, sentence));
             }
             diagrams.record();
             doneMs = -1;
@@ -324,8 +324,8 @@ public final class LessonPlayer {
         String found = question.measure().kind() == Measure.Kind.TRUTH ? "" : " It was " + measured.text() + ".";
         lines.add(
                 right
-                        ? new Line(Kind.RIGHT, "You predicted: " + prediction.text() + ". That is correct." + found)
-                        : new Line(
+                        ? Line.of(Kind.RIGHT, "You predicted: " + prediction.text() + ". That is correct." + found)
+                        : Line.of(
                                 Kind.WRONG,
                                 "You predicted: " + prediction.text() + ". The outcome was different." + found));
         Prediction made = new Prediction(
@@ -352,13 +352,13 @@ public final class LessonPlayer {
                 .filter(event -> quote.kinds().contains(event.kind()))
                 .toList();
         for (TraceEvent event : events.subList(0, Math.min(EVENTS_SHOWN_MAX, events.size()))) {
-            lines.add(new Line(
+            lines.add(Line.of(
                     Kind.EVENT,
                     String.format(Locale.ROOT, "%.3f s  ", (event.atMs() - cluster.askedMs()) / MS_PER_S)
                             + Sentences.of(event, names)));
         }
         if (events.size() > EVENTS_SHOWN_MAX) {
-            lines.add(new Line(Kind.EVENT, "and " + (events.size() - EVENTS_SHOWN_MAX) + " more"));
+            lines.add(Line.of(Kind.EVENT, "and " + (events.size() - EVENTS_SHOWN_MAX) + " more"));
         }
     }
 

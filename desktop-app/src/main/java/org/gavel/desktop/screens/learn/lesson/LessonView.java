@@ -53,8 +53,8 @@ public record LessonView(
      */
     public record Line(Kind kind, String text, int dueAfterFrames) {
         /** Creates a line that does not belong to a particular frame. */
-        public Line(Kind kind, String text) {
-            this(kind, text, Integer.MAX_VALUE);
+        public static Line of(Kind kind, String text) {
+            return new Line(kind, text, Integer.MAX_VALUE);
         }
     }
 

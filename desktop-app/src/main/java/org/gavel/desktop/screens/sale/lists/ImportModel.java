@@ -78,12 +78,12 @@ final class ImportModel {
     }
 
     void chooseSheet(String sheet) {
-        read(new Hints(sheet, null, hints.decimalMark()));
+        read(Hints.of(sheet, null, hints.decimalMark(), Map.of()));
     }
 
     /** Reads a text in another encoding. The columns are found again, because their headers may have been garbled. */
     void chooseEncoding(Charset encoding) {
-        read(new Hints(null, encoding, hints.decimalMark()));
+        read(Hints.of(null, encoding, hints.decimalMark(), Map.of()));
     }
 
     /** Returns the encoding that the user chose or should check, which is none for Unicode and for a workbook. */
@@ -94,7 +94,7 @@ final class ImportModel {
 
     /** @param mark the decimal separator, or 0 to detect it */
     void chooseDecimalMark(char mark) {
-        read(new Hints(hints.sheet(), hints.encoding(), mark, hints.columns()).with(hints.loneTitles()));
+        read(Hints.of(hints.sheet(), hints.encoding(), mark, hints.columns()).with(hints.loneTitles()));
     }
 
     /**
@@ -105,13 +105,14 @@ final class ImportModel {
         Map<String, Meaning> columns = shownColumns(List.of());
         columns.replaceAll((key, former) -> former == meaning ? Meaning.IGNORE : former);
         columns.put(column.key(), meaning);
-        read(new Hints(reading().sheet(), hints.encoding(), hints.decimalMark(), columns).with(hints.loneTitles()));
+        read(Hints.of(reading().sheet(), hints.encoding(), hints.decimalMark(), columns)
+                .with(hints.loneTitles()));
     }
 
     /** Answers the reader's question by confirming the sheet, and the columns if the question is about them. */
     void confirm() {
         boolean aboutColumns = !askedLetters().isEmpty();
-        read(new Hints(
+        read(Hints.of(
                         reading().sheet(),
                         hints.encoding(),
                         hints.decimalMark(),

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.sale.lists;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
@@ -29,6 +30,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.node.catalogue.lots.Reading;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleWay;
@@ -210,13 +212,16 @@ public final class SaleForm extends VBox {
                         null,
                         reserveCents,
                         0,
-                        item.buyNowCents()));
+                        item.buyNowCents(),
+                        null,
+                        null,
+                        null));
             }
         }
         if (items.isEmpty()) {
             showMessage("The cluster's catalogue has no items available. Choose your own lot list.", true);
         } else {
-            model.use(new LotList(items, List.of()));
+            model.use(new LotList(items, List.of(), Reading.NONE, "", Map.of()));
             if (title.getText().isBlank()) {
                 title.setText("Evening sale");
             }

@@ -9,9 +9,9 @@ import org.gavel.desktop.screens.learn.lesson.LessonView.State;
 import org.junit.jupiter.api.Test;
 
 class LessonViewTest {
-    private static final Line QUESTION = new Line(Kind.QUESTION, "Who?");
-    private static final Line STEP = new Line(Kind.STEP, "kill the manager");
-    private static final Line ANSWER = new Line(Kind.RIGHT, "It was birch.");
+    private static final Line QUESTION = Line.of(Kind.QUESTION, "Who?");
+    private static final Line STEP = Line.of(Kind.STEP, "kill the manager");
+    private static final Line ANSWER = Line.of(Kind.RIGHT, "It was birch.");
 
     private static LessonView view(State state, Line... lines) {
         return new LessonView(0, 1, "", List.of(lines), List.of(), state, List.of());

@@ -3,17 +3,23 @@ package org.gavel.desktop.screens.sale.lists;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.node.catalogue.lots.Reading;
 import org.gavel.protocol.auction.LotTexts;
 import org.junit.jupiter.api.Test;
 
 class ListUpdateTest {
-    private static final Optional<LotList> JAM = Optional.of(
-            new LotList(List.of(new Lot("1", LotTexts.of("Jar of jam", null), 200L, null, null, 2, null)), List.of()));
+    private static final Optional<LotList> JAM = Optional.of(new LotList(
+            List.of(new Lot("1", LotTexts.of("Jar of jam", null), 200L, null, null, 2, null, null, null, null)),
+            List.of(),
+            Reading.NONE,
+            "",
+            Map.of()));
 
     private final SampleSale lots = SampleSale.waiting("live", 2, SampleSale.ME).open(1);
     private final SaleModel sale = new SaleModel(SampleSale.ME, "", 0, false);

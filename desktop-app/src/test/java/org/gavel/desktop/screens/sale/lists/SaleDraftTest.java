@@ -25,7 +25,12 @@ class SaleDraftTest {
     void list() {
         draft.setList(
                 Path.of("Frühlingsfest 2026.xlsx"),
-                new LotList(List.of(new Lot("1", LotTexts.of("Lamp", null), 2_000L, null, null, 2, null)), List.of()));
+                new LotList(
+                        List.of(new Lot("1", LotTexts.of("Lamp", null), 2_000L, null, null, 2, null, null, null, null)),
+                        List.of(),
+                        Reading.NONE,
+                        "",
+                        Map.of()));
         draft.title("Frühlingsfest 2026");
     }
 
@@ -42,7 +47,8 @@ class SaleDraftTest {
 
     @Test
     void shouldSendTheListsCurrencyAndAskForAnotherOnlyIfTheUserDoes() {
-        List<Lot> lots = List.of(new Lot("1", LotTexts.of("Lamp", null), 2_000L, null, null, 2, null));
+        List<Lot> lots =
+                List.of(new Lot("1", LotTexts.of("Lamp", null), 2_000L, null, null, 2, null, null, null, null));
         draft.setList(Path.of("list.csv"), new LotList(lots, List.of(), Reading.NONE, "$", Map.of()));
         draft.usualCurrency("€");
         draft.currency("€");

@@ -10,7 +10,7 @@ import org.gavel.protocol.text.Digits;
  * @param number counts from 1, as the spreadsheet does
  */
 public record Row(int number, List<Cell> cells) {
-    public static final Cell EMPTY = new Cell("", null);
+    public static final Cell EMPTY = Cell.of("", null);
 
     /** Says what a cell holds. */
     public enum Kind {
@@ -37,12 +37,8 @@ public record Row(int number, List<Cell> cells) {
      * @param merged true if the cell repeats the value of a merged cell that begins in a row above
      */
     public record Cell(String text, BigDecimal number, Kind kind, boolean merged) {
-        public Cell(String text, BigDecimal number, Kind kind) {
-            this(text, number, kind, false);
-        }
-
-        public Cell(String text, BigDecimal number) {
-            this(text, number, number == null ? Kind.TEXT : Kind.NUMBER);
+        public static Cell of(String text, BigDecimal number) {
+            return new Cell(text, number, number == null ? Kind.TEXT : Kind.NUMBER, false);
         }
 
         public boolean isEmpty() {

@@ -75,10 +75,10 @@ final class Cells {
             }
         }
         if (richValue && "#VALUE!".equals(value)) {
-            return new Cell(value, null, Kind.PICTURE);
+            return new Cell(value, null, Kind.PICTURE, false);
         }
         if (formula != null && isMissingResult(type, value)) {
-            return new Cell("=" + formula, null, Kind.NO_RESULT);
+            return new Cell("=" + formula, null, Kind.NO_RESULT, false);
         }
         return value == null || value.isEmpty() ? Row.EMPTY : shown(type, value, style, formula != null);
     }
@@ -90,11 +90,11 @@ final class Cells {
 
     private Cell shown(String type, String value, int style, boolean calculated) throws XMLStreamException {
         return switch (type) {
-            case "s" -> new Cell(sharedString(Integer.parseInt(value)), null);
-            case "str", "inlineStr" -> new Cell(value, null);
-            case "b" -> new Cell(value.equals("0") || value.equals("false") ? "FALSE" : "TRUE", null);
-            case "e" -> new Cell(value, null, Kind.ERROR);
-            case "d" -> new Cell(value.replaceFirst("T00:00(:00)?(\\.0+)?Z?$", ""), null, Kind.DATE);
+            case "s" -> Cell.of(sharedString(Integer.parseInt(value)), null);
+            case "str", "inlineStr" -> Cell.of(value, null);
+            case "b" -> Cell.of(value.equals("0") || value.equals("false") ? "FALSE" : "TRUE", null);
+            case "e" -> new Cell(value, null, Kind.ERROR, false);
+            case "d" -> new Cell(value.replaceFirst("T00:00(:00)?(\\.0+)?Z?$", ""), null, Kind.DATE, false);
             default -> number(value, style, calculated);
         };
     }
@@ -110,7 +110,7 @@ final class Cells {
         // A spreadsheet stores doubles, and parsing one keeps an absurd exponent from filling the memory.
         double number = Double.parseDouble(value);
         if (!Double.isFinite(number)) {
-            return new Cell("#NUM!", null, Kind.ERROR);
+            return new Cell("#NUM!", null, Kind.ERROR, false);
         }
         int format = style >= 0 && style < formatOfStyle.size() ? formatOfStyle.get(style) : 0;
         String code = customFormats.getOrDefault(format, NumberFormats.builtIn(format));

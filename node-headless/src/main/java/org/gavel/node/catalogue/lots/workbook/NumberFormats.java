@@ -58,18 +58,19 @@ final class NumberFormats {
         List<List<String>> sections = sections(code.length() > CODE_CHARS_MAX ? GENERAL : code);
         List<String> section = section(sections, value);
         if (DatePattern.isDate(section)) {
-            return new Cell(DatePattern.show(value, section, dates1904).strip(), null, Kind.DATE);
+            return new Cell(DatePattern.show(value, section, dates1904).strip(), null, Kind.DATE, false);
         }
         DigitPattern pattern = new DigitPattern(section);
         String text = pattern.show(value.abs()).strip();
         if (text.isEmpty()) {
-            return new Cell(value.toPlainString(), value);
+            return Cell.of(value.toPlainString(), value);
         }
         boolean needsSign = value.signum() < 0 && !text.contains("-") && !text.contains("(");
         return new Cell(
                 needsSign ? "-" + text : text,
                 calculated || value.scale() > 2 ? pattern.round(value) : value,
-                section.contains("%") ? Kind.PERCENT : Kind.NUMBER);
+                section.contains("%") ? Kind.PERCENT : Kind.NUMBER,
+                false);
     }
 
     private static List<List<String>> sections(String code) {

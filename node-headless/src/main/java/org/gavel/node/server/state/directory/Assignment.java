@@ -20,11 +20,6 @@ import org.gavel.protocol.wire.MalformedException;
  * @param currency   the currency of a single auction, which is empty if it has none; null for a sale, and before log format 19
  */
 public record Assignment(String auctionId, long group, Item item, Uid seller, String sellerName, long durationMs, String requestId, String currency) {
-    /** Creates an assignment whose currency is not recorded. */
-    public Assignment(String auctionId, long group, Item item, Uid seller, String sellerName, long durationMs, String requestId) {
-        this(auctionId, group, item, seller, sellerName, durationMs, requestId, null);
-    }
-
     JsonObject toJson() {
         return Json.object("auctionId", auctionId, "group", group, "item", item.toJson(), "seller", seller.toString(), "sellerName", sellerName, "durationMs", durationMs,
             "requestId", requestId, "currency", currency);

@@ -40,19 +40,6 @@ public sealed interface DirectoryCommand extends RingCommand {
             Item sale,
             Item row,
             String currency) {
-        /** A start for which nothing was looked up in an external catalogue. */
-        public Start(
-                String itemId,
-                String requestId,
-                Uid seller,
-                String sellerName,
-                long durationMs,
-                Long startPriceCents,
-                Long reserveCents,
-                Item sale) {
-            this(itemId, requestId, seller, sellerName, durationMs, startPriceCents, reserveCents, sale, null, "");
-        }
-
         /** Returns the same start with the item that an external catalogue has for it. */
         public Start withRow(Item found) {
             return new Start(
@@ -92,10 +79,6 @@ public sealed interface DirectoryCommand extends RingCommand {
      */
     record Claim(Start start, List<NodeRef> members, List<Acceptor> acceptors, boolean keepsBills)
             implements DirectoryCommand, RequestedCommand {
-        public Claim(Start start, List<NodeRef> members, List<Acceptor> acceptors) {
-            this(start, members, acceptors, true);
-        }
-
         @Override
         public void addTo(JsonObject json) {
             Json.add(
@@ -214,10 +197,6 @@ public sealed interface DirectoryCommand extends RingCommand {
 
     /** Records an auction's result, which is the JSON of its last outcome. */
     record Settle(String auctionId, String result, String history) implements DirectoryCommand {
-        public Settle(String auctionId, String result) {
-            this(auctionId, result, "");
-        }
-
         @Override
         public void addTo(JsonObject json) {
             Json.add(json, "auctionId", auctionId, "result", result, "history", history.isEmpty() ? null : history);

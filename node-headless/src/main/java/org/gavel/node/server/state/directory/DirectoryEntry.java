@@ -152,7 +152,7 @@ public record DirectoryEntry(Assignment assignment, Group group, AuctionStage st
 
     /** The result of an auction that its group never reported. */
     public static String cancelled(String reason) {
-        Outcome outcome = new Outcome("cancelled", Outcome.Result.ACCEPTED, Uid.NOBODY, "", 0, Standing.NONE, false, reason);
+        Outcome outcome = Outcome.of("cancelled", Outcome.Result.ACCEPTED, Uid.NOBODY, "", 0, Standing.NONE, false, reason);
         return new String(outcome.toJson(), StandardCharsets.UTF_8);
     }
 

@@ -132,10 +132,6 @@ public sealed interface EventStateCommand extends RingCommand {
      * @param kept the paddles of the ledger that are first kept for the room
      */
     record Paddle(String requestId, Uid bidder, KeptPaddles kept) implements EventStateCommand {
-        public Paddle(String requestId, Uid bidder) {
-            this(requestId, bidder, KeptPaddles.ENTERED);
-        }
-
         @Override
         public void addTo(JsonObject json) {
             Json.add(json, "requestId", requestId, "bidder", bidder.toString());
@@ -150,11 +146,6 @@ public sealed interface EventStateCommand extends RingCommand {
 
     /** Changes the guests, the web addresses or the pictures. */
     record Web(String requestId, WebChange change, KeptPaddles kept) implements EventStateCommand, RequestedCommand {
-        /** Creates a command that first keeps the ledger's paddles for the room, as a {@link Paddle} does. */
-        public Web(String requestId, WebChange change) {
-            this(requestId, change, KeptPaddles.ENTERED);
-        }
-
         @Override
         public void addTo(JsonObject json) {
             Json.add(json, "requestId", requestId, "change", change.toJson());

@@ -17,8 +17,8 @@ import org.gavel.protocol.wire.MalformedException;
 /** Holds the picture ID of each lot. A removed picture stays as an entry, by which clients learn of the removal. */
 final class PictureRegister {
     private record Key(String subject, String lot) {
-        Key(LotPicture picture) {
-            this(picture.subject(), picture.lot());
+        static Key of(LotPicture picture) {
+            return new Key(picture.subject(), picture.lot());
         }
     }
 
@@ -40,8 +40,8 @@ final class PictureRegister {
     /** Sets all of the pictures, or returns the reason why none is set. */
     Optional<String> set(List<LotPicture> wanted) {
         Map<Key, LotPicture> changed = new LinkedHashMap<>();
-        wanted.forEach(picture -> changed.put(new Key(picture), picture));
-        changed.values().removeIf(picture -> picture.id().equals(idOf(new Key(picture))));
+        wanted.forEach(picture -> changed.put(Key.of(picture), picture));
+        changed.values().removeIf(picture -> picture.id().equals(idOf(Key.of(picture))));
         long added = changed.keySet().stream()
                 .filter(key -> !pictures.containsKey(key))
                 .count();
@@ -64,7 +64,7 @@ final class PictureRegister {
 
     private Optional<String> overfullSale(Map<Key, LotPicture> changed) {
         Stream<LotPicture> kept =
-                pictures.values().stream().map(Versioned::value).filter(old -> !changed.containsKey(new Key(old)));
+                pictures.values().stream().map(Versioned::value).filter(old -> !changed.containsKey(Key.of(old)));
         Map<String, Long> counts = Stream.concat(kept, changed.values().stream())
                 .filter(picture -> !picture.isRemoved())
                 .collect(Collectors.groupingBy(LotPicture::subject, Collectors.counting()));
@@ -82,7 +82,7 @@ final class PictureRegister {
     void restore(List<JsonFields> entries) throws MalformedException {
         for (JsonFields entry : entries) {
             LotPicture picture = LotPicture.fromJson(entry);
-            pictures.put(new Key(picture), new Versioned<>(picture, entry.number("version")));
+            pictures.put(Key.of(picture), new Versioned<>(picture, entry.number("version")));
         }
     }
 }

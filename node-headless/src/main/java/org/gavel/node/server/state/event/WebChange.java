@@ -144,11 +144,6 @@ public sealed interface WebChange {
 
     /** Publishes the address of a member of the view. */
     record Announce(WebAddress address, String nodeKey) implements WebChange {
-        /** Announces a node of an open cluster, which has no key. */
-        public Announce(WebAddress address) {
-            this(address, "");
-        }
-
         @Override
         public JsonObject toJson() {
             return Json.add(address.toJson(), "kind", "web-address", "nodeKey", nodeKey.isEmpty() ? null : nodeKey);

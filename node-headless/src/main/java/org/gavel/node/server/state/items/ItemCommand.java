@@ -27,8 +27,8 @@ public sealed interface ItemCommand extends RingCommand {
      */
     record Catalogue(List<Item> items, boolean isEmpty) implements ItemCommand {
         /** Sets the catalogue to exactly these items. */
-        public Catalogue(List<Item> items) {
-            this(items, items.isEmpty());
+        public static Catalogue of(List<Item> items) {
+            return new Catalogue(items, items.isEmpty());
         }
 
         @Override

@@ -25,12 +25,6 @@ import java.util.List;
 public record CampaignSettings(long firstSeed, long lastSeed, long durationMs, int nodesMin, int nodesMax, int auctions, int clients, List<Integer> faults,
                                int jobs, boolean keepGoing, int shrinkRuns, int sales, int nodesPerMachine, boolean catalogue, boolean guests, Mode mode,
                                boolean secured, boolean shared, int wifiLossPercent) {
-    /** Describes a campaign in which each node serves one auction at most. */
-    public CampaignSettings(long firstSeed, long lastSeed, long durationMs, int nodesMin, int nodesMax, int auctions, int clients, List<Integer> faults,
-        int jobs, boolean keepGoing, int shrinkRuns, int sales, int nodesPerMachine, boolean catalogue, boolean guests, Mode mode, boolean secured) {
-        this(firstSeed, lastSeed, durationMs, nodesMin, nodesMax, auctions, clients, faults, jobs, keepGoing, shrinkRuns, sales, nodesPerMachine, catalogue, guests, mode, secured, false, 0);
-    }
-
     /** What the seed makes of these. */
     public RunSpec spec(long seed) {
         int nodes = nodesMin + (int) Math.floorMod(seed * 7 + seed / 11, (long) nodesMax - nodesMin + 1);

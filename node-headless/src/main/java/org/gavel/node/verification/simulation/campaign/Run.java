@@ -112,7 +112,7 @@ public final class Run {
     private List<Item> items() {
         List<Item> items = new ArrayList<>();
         for (int i = 1; i <= ITEMS; i++) {
-            items.add(new Item("lot" + i, "Lot " + i, "", 10_00, 1_00, i % 4 == 0 ? 20_00L : null).withBuyNow(spec.guests() && i % 3 == 1 ? Offers.BUY_NOW_CENTS : null));
+            items.add(Item.of("lot" + i, "Lot " + i, "", 10_00, 1_00, i % 4 == 0 ? 20_00L : null).withBuyNow(spec.guests() && i % 3 == 1 ? Offers.BUY_NOW_CENTS : null));
         }
         return items;
     }

@@ -29,22 +29,6 @@ public record RunSpec(long seed, long durationMs, int nodes, int auctions, int c
         faults = faults == null ? null : List.copyOf(faults);
     }
 
-    /** Describes a run in which each node serves one auction at most. */
-    public RunSpec(long seed, long durationMs, int nodes, int auctions, int clients, List<Integer> faults, int sales, int nodesPerMachine,
-        boolean catalogue, boolean guests, Mode mode, boolean secured) {
-        this(seed, durationMs, nodes, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, false, 0);
-    }
-
-    /** Leaves it to the seed how nodes share machines. */
-    public RunSpec(long seed, long durationMs, int nodes, int auctions, int clients, List<Integer> faults, int sales) {
-        this(seed, durationMs, nodes, auctions, clients, faults, sales, 0, false, false, Mode.FAULTS, false);
-    }
-
-    /** Without sales. */
-    public RunSpec(long seed, long durationMs, int nodes, int auctions, int clients, List<Integer> faults) {
-        this(seed, durationMs, nodes, auctions, clients, faults, 0);
-    }
-
     RunSpec withDurationMs(long ms) {
         return new RunSpec(seed, ms, nodes, auctions, clients, faults, sales, nodesPerMachine, catalogue, guests, mode, secured, shared, wifiLossPercent);
     }

@@ -22,7 +22,7 @@ class CampaignTest {
     private final Set<Long> played = Collections.synchronizedSet(new HashSet<>());
 
     private Campaign campaign(long seeds, long durationMs, boolean keepGoing, int shrinkRuns, Function<RunSpec, RunResult> runs) {
-        return new Campaign(new CampaignSettings(1, seeds, durationMs, 6, 9, 1, 3, null, 2, keepGoing, shrinkRuns, 0, 0, false, false, Mode.FAULTS, false), new Campaign.Listener() {
+        return new Campaign(new CampaignSettings(1, seeds, durationMs, 6, 9, 1, 3, null, 2, keepGoing, shrinkRuns, 0, 0, false, false, Mode.FAULTS, false, false, 0), new Campaign.Listener() {
             @Override
             public void onProgress(Campaign.Summary soFar) {
                 // Judged by what stands at the end.

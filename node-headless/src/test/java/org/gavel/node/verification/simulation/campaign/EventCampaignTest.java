@@ -1,6 +1,7 @@
 package org.gavel.node.verification.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.node.verification.simulation.campaign.RunSpecBuilder.aRun;
 
 import java.util.List;
 import org.gavel.testing.TestProfile;
@@ -15,7 +16,11 @@ class EventCampaignTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(7, 40));
 
     private static RunSpec spec(long seed, List<Integer> steps) {
-        return new RunSpec(seed, 90_000, 0, 0, 0, steps, 0, 0, false, false, Mode.EVENTS, seed % 3 == 0);
+        return aRun(seed, 90_000)
+                .faults(steps)
+                .mode(Mode.EVENTS)
+                .secured(seed % 3 == 0)
+                .build();
     }
 
     @Test
@@ -56,7 +61,7 @@ class EventCampaignTest {
     @ParameterizedTest
     @ValueSource(longs = {122_000_934, 123_000_913, 123_000_954, 123_000_964, 124_000_947, 132_000_812, 214_000_930})
     void shouldSurviveLongEventsWithSeveralHistories(long seed) {
-        RunResult result = Run.of(new RunSpec(seed, 600_000, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false));
+        RunResult result = Run.of(aRun(seed, 600_000).mode(Mode.EVENTS).build());
 
         assertThat(result.failed()).as(result.sentence()).isFalse();
     }
@@ -70,7 +75,7 @@ class EventCampaignTest {
     @ParameterizedTest
     @ValueSource(longs = {124_000_590, 126_000_238, 126_000_335})
     void shouldSurviveFaultsAtAwkwardMoments(long seed) {
-        RunResult result = Run.of(new RunSpec(seed, 90_000, 0, 0, 0, null, 0, 0, false, false, Mode.EVENTS, false));
+        RunResult result = Run.of(aRun(seed, 90_000).mode(Mode.EVENTS).build());
 
         assertThat(result.failed()).as(result.sentence()).isFalse();
     }

@@ -2,6 +2,7 @@ package org.gavel.node.verification.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.gavel.node.verification.simulation.campaign.RunSpecBuilder.aRun;
 
 import java.util.Collections;
 import java.util.List;
@@ -28,7 +29,7 @@ class FaultDriverTest {
     private void inject(int nodes, List<FaultKind> kinds) {
         List<PlannedFault> faults = IntStream.range(0, kinds.size()).mapToObj(i -> new PlannedFault(i + 1, world.nowMs() + i * 10L, kinds.get(i), i)).toList();
         Plan plan = new Plan(nodes, Plan.Machines.OWN, true, JOINING, (NODES + JOINING) / 2 + 1, faults, 0);
-        RunSpec spec = new RunSpec(7, 60_000, NODES, 0, 3, null);
+        RunSpec spec = aRun(7, 60_000).nodes(NODES).clients(3).build();
         Customers customers = new Customers(world, spec, coverage);
         Tolerance tolerance = new Tolerance(world);
         Restarts comebacks = new Restarts(world, spec, tolerance, coverage);

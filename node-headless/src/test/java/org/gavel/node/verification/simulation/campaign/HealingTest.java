@@ -1,6 +1,7 @@
 package org.gavel.node.verification.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.node.verification.simulation.campaign.RunSpecBuilder.aRun;
 
 import java.util.List;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class HealingTest {
     private final World world = new World(7).startNodes(9);
     private final Invariants invariants = new Invariants(world);
-    private final Customers nobody = new Customers(world, new RunSpec(7, 60_000, 9, 0, 0, List.of()), new Coverage());
+    private final Customers nobody = new Customers(world, aRun(7, 60_000).nodes(9).faults(List.of()).build(), new Coverage());
     private final Healing healing = new Healing(world, invariants, new Tolerance(world), nobody);
 
     private String settledWithAnAuction() {

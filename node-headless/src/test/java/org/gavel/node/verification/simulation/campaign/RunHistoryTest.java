@@ -3,6 +3,7 @@ package org.gavel.node.verification.simulation.campaign;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.gavel.node.verification.simulation.campaign.RunSpecBuilder.aRun;
 
 import java.util.List;
 import java.util.regex.Matcher;
@@ -18,7 +19,7 @@ class RunHistoryTest {
 
     @BeforeAll
     static void play() {
-        run = Run.of(new RunSpec(3, 60_000, 6, 1, 3, List.of()));
+        run = Run.of(aRun(3, 60_000).nodes(6).auctions(1).clients(3).faults(List.of()).build());
     }
 
     @Test

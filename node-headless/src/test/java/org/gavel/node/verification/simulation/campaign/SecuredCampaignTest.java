@@ -1,6 +1,7 @@
 package org.gavel.node.verification.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.node.verification.simulation.campaign.RunSpecBuilder.aRun;
 
 import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Test;
@@ -15,8 +16,12 @@ class SecuredCampaignTest {
     @Test
     void shouldHoldAllInvariantsWithEncryption() {
         for (long seed = 1; seed <= SEEDS; seed++) {
-            RunResult result = Run.of(
-                    new RunSpec(seed, 60_000, 6 + (int) (seed % 4), 1, 3, null, 0, 0, false, false, Mode.FAULTS, true));
+            RunResult result = Run.of(aRun(seed, 60_000)
+                    .nodes(6 + (int) (seed % 4))
+                    .auctions(1)
+                    .clients(3)
+                    .secured(true)
+                    .build());
             assertThat(result.failed())
                     .as("seed %d: %s %s", seed, result.invariant(), result.sentence())
                     .isFalse();

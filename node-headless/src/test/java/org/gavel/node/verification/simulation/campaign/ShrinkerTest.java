@@ -1,6 +1,7 @@
 package org.gavel.node.verification.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.node.verification.simulation.campaign.RunSpecBuilder.aRun;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** The shrinker over runs that are told, not played: what fails is known exactly. */
 class ShrinkerTest {
     private static final String BROKEN = "item-sold-once";
-    private static final RunSpec WHOLE = new RunSpec(17, 600_000, 14, 3, 6, null);
+    private static final RunSpec WHOLE = aRun(17, 600_000).nodes(14).auctions(3).clients(6).build();
     private static final int PLANNED = 40;
 
     private final List<RunSpec> played = new ArrayList<>();

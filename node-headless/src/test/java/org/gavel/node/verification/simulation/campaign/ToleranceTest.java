@@ -1,6 +1,7 @@
 package org.gavel.node.verification.simulation.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.node.verification.simulation.campaign.RunSpecBuilder.aRun;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -134,17 +135,17 @@ class ToleranceTest {
     @Test
     void shouldNeedFoundersAboveHalfOfAllMachinesThatMayEverCome() {
         for (long seed = 1; seed <= 200; seed++) {
-            Plan plan = Plan.of(new RunSpec(seed, 600_000, 8, 3, 6, null));
+            Plan plan = Plan.of(aRun(seed, 600_000).nodes(8).auctions(3).clients(6).build());
             assertThat(plan.founders()).as("of seed %d", seed).isGreaterThan(plan.machinesMax() / 2);
         }
-        Plan twelve = Plan.of(new RunSpec(570, 600_000, 8, 3, 6, null));
+        Plan twelve = Plan.of(aRun(570, 600_000).nodes(8).auctions(3).clients(6).build());
         assertThat(twelve.machinesMax()).isEqualTo(12);
     }
 
     /** A second ring sold, as the nodes of a run were told of half of its first machines only. */
     @Test
     void shouldTellTheNodesOfARunOfFoundersAboveHalfOfAllMachines() {
-        RunSpec spec = LongStream.rangeClosed(1, 100).mapToObj(seed -> new RunSpec(seed, 60_000, 6, 0, 0, null))
+        RunSpec spec = LongStream.rangeClosed(1, 100).mapToObj(seed -> aRun(seed, 60_000).nodes(6).build())
             .filter(s -> Plan.of(s).joining() > 1).findFirst().orElseThrow();
         List<Integer> founders = new ArrayList<>();
         Run.of(spec, started -> founders.add(started.settings().founders()));
@@ -215,7 +216,7 @@ class ToleranceTest {
         SimulatedNode paused = world.livingNodes().get(0);
         paused.pause(5_000);
 
-        new Restarts(world, new RunSpec(7, 60_000, NODES, 1, 3, null), tolerance, new Coverage())
+        new Restarts(world, aRun(7, 60_000).nodes(NODES).auctions(1).clients(3).build(), tolerance, new Coverage())
             .plan(paused, new Restarts.Comeback(100, true, Restarts.Disk.WHOLE, true), new SplittableRandom(1));
         paused.terminate();
         world.run(6_000);

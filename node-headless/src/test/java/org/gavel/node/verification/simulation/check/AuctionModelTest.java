@@ -34,7 +34,7 @@ class AuctionModelTest {
 
     @BeforeEach
     void open() {
-        AuctionTerms terms = new AuctionTerms("lamp-1", new Item("lamp", "Lamp", "", 10_00, 1_00, null), SELLER, "sela", DURATION_MS, 0);
+        AuctionTerms terms = new AuctionTerms("lamp-1", Item.of("lamp", "Lamp", "", 10_00, 1_00, null), SELLER, "sela", DURATION_MS, 0);
         right(1_000, Uid.NOBODY, AuctionCommand.open(terms));
     }
 
@@ -68,7 +68,7 @@ class AuctionModelTest {
     }
 
     private static byte[] told(Outcome outcome, Outcome.Result result, Standing standing) {
-        return new Outcome(outcome.type(), result, outcome.by(), outcome.name(), outcome.amountCents(), standing, outcome.sold(), "because").toJson();
+        return Outcome.of(outcome.type(), result, outcome.by(), outcome.name(), outcome.amountCents(), standing, outcome.sold(), "because").toJson();
     }
 
     @Test

@@ -32,7 +32,7 @@ class CatalogueModelTest {
     }
 
     private static RingCommand claim(String itemId) {
-        return new DirectoryCommand.Claim(new DirectoryCommand.Start(itemId, "r", new Uid(9), "sela", 10_000, null, null, null), List.of(), List.of());
+        return new DirectoryCommand.Claim(new DirectoryCommand.Start(itemId, "r", new Uid(9), "sela", 10_000, null, null, null, null, ""), List.of(), List.of(), true);
     }
 
     private void apply(RingCommand command, String auctionId) {
@@ -46,12 +46,12 @@ class CatalogueModelTest {
     @Test
     void shouldTakeWhatTheRulesAllow() {
         apply(claim("lamp"), "lamp-1");
-        apply(new DirectoryCommand.Settle("lamp-1", UNSOLD), "lamp-1");
+        apply(new DirectoryCommand.Settle("lamp-1", UNSOLD, ""), "lamp-1");
         apply(claim("lamp"), "lamp-2");
         apply(new DirectoryCommand.Lapse("lamp-2", "nobody came"), "lamp-2");
         apply(claim("lamp"), "lamp-3");
-        apply(new DirectoryCommand.Settle("lamp-3", SOLD), "lamp-3");
-        model.apply(committed(new DirectoryCommand.Settle("lamp-3", SOLD), "lamp-3", true));
+        apply(new DirectoryCommand.Settle("lamp-3", SOLD, ""), "lamp-3");
+        model.apply(committed(new DirectoryCommand.Settle("lamp-3", SOLD, ""), "lamp-3", true));
         assertThat(soldIn).containsExactly(Map.entry("lamp", "lamp-3"));
         assertThat(counts).containsEntry("ring claim", 3).containsEntry("ring settle", 2).containsEntry("ring lapse", 1);
     }
@@ -65,7 +65,7 @@ class CatalogueModelTest {
     @Test
     void shouldComplainOfAClaimOfASoldItem() {
         apply(claim("lamp"), "lamp-1");
-        apply(new DirectoryCommand.Settle("lamp-1", SOLD), "lamp-1");
+        apply(new DirectoryCommand.Settle("lamp-1", SOLD, ""), "lamp-1");
         apply(new DirectoryCommand.Release("lamp", "x1"), "");
         assertWrong(InvariantNames.SOLD_ONCE, claim("lamp"), "lamp-2");
     }
@@ -80,7 +80,7 @@ class CatalogueModelTest {
     void shouldComplainOfAnItemSoldByTwoFoundations() {
         apply(claim("lamp"), "lamp-1");
         soldIn.put("lamp", "lamp-8");
-        assertWrong(InvariantNames.SOLD_ONCE, new DirectoryCommand.Settle("lamp-1", SOLD), "lamp-1");
+        assertWrong(InvariantNames.SOLD_ONCE, new DirectoryCommand.Settle("lamp-1", SOLD, ""), "lamp-1");
     }
 
     @Test

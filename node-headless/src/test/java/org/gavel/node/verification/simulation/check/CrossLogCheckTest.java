@@ -38,7 +38,7 @@ class CrossLogCheckTest {
 
     @Test
     void shouldLetEachLogWaitForTheOther() {
-        RingCommand settle = new DirectoryCommand.Settle(LAMP, "{\"type\":\"closed\"}");
+        RingCommand settle = new DirectoryCommand.Settle(LAMP, "{\"type\":\"closed\"}", "");
 
         assertThatThrownBy(() -> check.opened(LAMP)).hasMessageContaining(InvariantNames.LOGS_IN_STEP);
         check.onRingCommand(new DirectoryCommand.Elect(LAMP), LAMP);

@@ -38,7 +38,7 @@ class GuestCheckTest {
     private long index;
 
     private static RelayedBid maximum(long key, long cents) {
-        return new RelayedBid(new Uid(70), "Ana", 501, key, BidKind.MAXIMUM, "1", cents);
+        return new RelayedBid(new Uid(70), "Ana", 501, key, BidKind.MAXIMUM, "1", cents, 1);
     }
 
     /** Logs one command, with the outcome that the rules give to another. */
@@ -50,7 +50,7 @@ class GuestCheckTest {
 
     @BeforeEach
     void openAndBid() {
-        Item lamp = new Item("lamp", "Lamp", "", 10_00, 1_00, null);
+        Item lamp = Item.of("lamp", "Lamp", "", 10_00, 1_00, null);
         byte[] open = AuctionCommand.open(new AuctionTerms("lamp-1", lamp, new Uid(1), "Clara", 60_000, 0));
         commit(Uid.NOBODY, open, open);
         commit(WEB_NODE, maximum(1, 30_00).toBytes(), maximum(1, 30_00).toBytes());

@@ -146,7 +146,7 @@ class ReferenceSaleTest {
         BidKind kind = key == 0 ? BidKind.BUY_NOW : key % 2 == 0 ? BidKind.BID : BidKind.MAXIMUM;
         long cents = key == 0 ? BUY_NOW_CENTS : 700L * key;
         String lot = onceIn(2) ? "1" : lot();
-        return new RelayedBid(new Uid(70 + guest), "Guest " + guest, 700 + guest, key, kind, lot, cents);
+        return new RelayedBid(new Uid(70 + guest), "Guest " + guest, 700 + guest, key, kind, lot, cents, 1);
     }
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import org.gavel.protocol.auction.BidDetails;
 import org.gavel.protocol.auction.Bidders;
 import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.auction.LotState;
@@ -118,7 +119,8 @@ public final class RelayedBids {
                 outcome.why(),
                 CommandId.NONE,
                 lot.map(known -> known.lot().number()).orElse(""),
-                0);
+                0,
+                BidDetails.NONE);
     }
 
     private Outcome noBid(Result result, Uid by, Reason why) {

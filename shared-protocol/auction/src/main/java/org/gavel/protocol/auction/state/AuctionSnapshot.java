@@ -41,16 +41,10 @@ public record AuctionSnapshot(AuctionTerms terms, AuctionPhase phase, Standing s
     /** The name of the field that holds {@link #guests}. */
     public static final String GUESTS_FIELD = "relayed";
 
-    /** Creates a snapshot whose highest bid, if any, is a plain one. */
-    public AuctionSnapshot(AuctionTerms terms, AuctionPhase phase, Standing standing, CommandId leadingBid, long timeMs, boolean sold,
-                           Reason reason, List<Participant> participants, SaleSnapshot sale) {
-        this(terms, phase, standing, leadingBid, timeMs, sold, reason, participants, sale, HighBid.PLAIN, List.of(), -1);
-    }
-
     /** Who has bid or was handed a paddle, and what became of the lots: enough for results and bills. */
     public AuctionSnapshot asRecord() {
         return new AuctionSnapshot(terms, phase, standing, leadingBid, timeMs, sold, reason, participants.stream().filter(one -> one.bids() > 0 || Participant.isInTheRoom(one.uid())).toList(),
-                sale.asRecord());
+                sale.asRecord(), HighBid.PLAIN, List.of(), -1);
     }
 
     public String toJson() {

@@ -229,7 +229,7 @@ public final class AuctionState {
             return outcome("leave", Result.REJECTED, client, 0, ReasonCode.NOT_A_PARTICIPANT.with());
         }
         // A leader's bid stands: leaving takes back no bid.
-        return new Outcome("leave", Result.ACCEPTED, client, leaver.name(), 0, standing, false, "");
+        return Outcome.of("leave", Result.ACCEPTED, client, leaver.name(), 0, standing, false, "");
     }
 
     /** Applies a bid, a maximum or a buy-now. */

@@ -18,7 +18,7 @@ final class RememberedBids {
     /** Returns the bids, newest first. The state does not say which were automatic, so none is marked. */
     static List<PlacedBid> of(AuctionState state, LotState lot) {
         List<LotState.Lead> leads = new ArrayList<>(lot.earlier());
-        leads.add(0, new LotState.Lead(lot.standing(), lot.leadingBid(), lot.runnerUp()));
+        leads.add(0, new LotState.Lead(lot.standing(), lot.leadingBid(), lot.runnerUp(), 0));
         List<PlacedBid> bids = new ArrayList<>();
         for (int i = 0; i < leads.size(); i++) {
             Standing standing = leads.get(i).standing();

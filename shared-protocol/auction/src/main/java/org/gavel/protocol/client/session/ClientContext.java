@@ -7,7 +7,7 @@ import org.gavel.protocol.link.Links;
 
 /** What all parts of one client share. */
 public record ClientContext(Host host, Links links, ClientSettings settings, AuctioneerLinks auctioneers, LookupBudget lookups) {
-    public ClientContext(Host host, Links links, ClientSettings settings) {
-        this(host, links, settings, new AuctioneerLinks(links), new LookupBudget(host));
+    public static ClientContext of(Host host, Links links, ClientSettings settings) {
+        return new ClientContext(host, links, settings, new AuctioneerLinks(links), new LookupBudget(host));
     }
 }

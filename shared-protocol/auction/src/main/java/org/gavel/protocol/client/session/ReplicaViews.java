@@ -141,7 +141,7 @@ final class ReplicaViews {
         }
         SaleInfo sale = info();
         Quote quote = sale.quote(sale.inFront());
-        return state.isSale() ? new Quote(quote.priceCents(), quote.minimumCents(), quote.leads()) : quote;
+        return state.isSale() ? new Quote(quote.priceCents(), quote.minimumCents(), quote.leads(), null, null) : quote;
     }
 
     private SaleInfo info() {

@@ -21,11 +21,6 @@ public record CatalogueStatus(
         long invalidRowCount,
         long downSinceMs,
         String conflict) {
-    /** Creates a status that lists all its invalid rows, and has neither a time nor a conflict. */
-    public CatalogueStatus(String location, String problem, int waitingResults, List<String> invalidRows) {
-        this(location, problem, waitingResults, invalidRows, invalidRows == null ? 0 : invalidRows.size(), 0, null);
-    }
-
     /** Treats a missing list as empty. */
     public CatalogueStatus {
         invalidRows = invalidRows == null ? List.of() : List.copyOf(invalidRows);

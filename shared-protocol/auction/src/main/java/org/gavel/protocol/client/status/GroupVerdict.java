@@ -7,9 +7,4 @@ package org.gavel.protocol.client.status;
  * @param advice what gives the group its quorum back, in sentences; empty if nothing is needed
  * @param damaged whether too many logs are lost or doubtful, so that the advice may lose data
  */
-public record GroupVerdict(String auctionId, GroupState state, String advice, boolean damaged) {
-    /** Creates a verdict without advice. */
-    public GroupVerdict(String auctionId, GroupState state) {
-        this(auctionId, state, "", false);
-    }
-}
+public record GroupVerdict(String auctionId, GroupState state, String advice, boolean damaged) {}

@@ -37,7 +37,7 @@ public final class SaleResults {
                 return lot(id, lot);
             }
             Bid high = new Bid(bidder(id, lot.leader(), lot.paddle(), lot.leaderName()), lot.priceCents());
-            return new Lot(lot.lot(), lot.title(), orEmpty(lot.seller()), State.OPEN, "", null, high, 0);
+            return Lot.of(lot.lot(), lot.title(), orEmpty(lot.seller()), State.OPEN, "", null, high, 0);
         });
     }
 
@@ -72,7 +72,18 @@ public final class SaleResults {
                 new Bid(bidder(saleId, purchase.bidder(), purchase.paddle(), purchase.name()), purchase.priceCents());
         int quantity = Objects.requireNonNullElse(lot.fixedPrice().quantity(), 0);
         return new Lot(
-                purchase.lot(), lot.title(), orEmpty(lot.seller()), State.SOLD, "", buyer, null, 0, 0, true, quantity);
+                purchase.lot(),
+                lot.title(),
+                orEmpty(lot.seller()),
+                State.SOLD,
+                "",
+                buyer,
+                null,
+                0,
+                0,
+                true,
+                quantity,
+                "");
     }
 
     /** Converts an auction of one item. */

@@ -47,7 +47,7 @@ public final class SingleSale {
                 reader.toString(),
                 List.of(lot),
                 auction.participants().stream()
-                        .map(one -> new BidderInfo(one.paddle(), one.uid().toString(), one.name(), one.bids()))
+                        .map(one -> new BidderInfo(one.paddle(), one.uid().toString(), one.name(), one.bids(), null))
                         .toList(),
                 true,
                 Map.of(),

@@ -60,7 +60,7 @@ class RelayedBidsTest {
     }
 
     private static RelayedBid bid(int paddle, long key, BidKind kind, String lot, long cents) {
-        return new RelayedBid(uid(paddle), "Guest " + paddle, paddle, key, kind, lot, cents);
+        return new RelayedBid(uid(paddle), "Guest " + paddle, paddle, key, kind, lot, cents, 1);
     }
 
     private static RelayedBid bid(int paddle, long key, long cents) {
@@ -82,7 +82,7 @@ class RelayedBidsTest {
         if (sale) {
             openSale(List.of(lot("1", ""), lot("2", "")));
         } else {
-            open(new Item("lamp", "Lamp", null, 10_00, 1_00, null).withBuyNow(90_00L), 60_000);
+            open(Item.of("lamp", "Lamp", null, 10_00, 1_00, null).withBuyNow(90_00L), 60_000);
         }
     }
 
@@ -217,7 +217,7 @@ class RelayedBidsTest {
     void shouldShareAPaddleOfTheRoomWithTheClerksBids() {
         open(true);
         Uid paddle = send(CLERK, SaleWord.bid("1", 10_00, 13).toBytes()).by();
-        relay(new RelayedBid(paddle, "Ida", 13, 1, BidKind.BID, "2", 10_00));
+        relay(new RelayedBid(paddle, "Ida", 13, 1, BidKind.BID, "2", 10_00, 1));
         assertThat(state.participants())
                 .extracting(Participant::paddle, Participant::bids)
                 .containsExactly(tuple(13, 2L));
@@ -321,7 +321,7 @@ class RelayedBidsTest {
             String lot = "lot-no-" + (10_000 + i % SaleWord.LOTS_MAX);
             BidKind kind = i < accepted ? BidKind.MAXIMUM : BidKind.BID;
             long cents = Money.AMOUNT_CENTS_MAX / 2 + (i < accepted ? i : -i) * 1_00L;
-            RelayedBid bid = new RelayedBid(uid(paddle), name, paddle, random.nextLong(), kind, lot, cents);
+            RelayedBid bid = new RelayedBid(uid(paddle), name, paddle, random.nextLong(), kind, lot, cents, 1);
             assertThat(relay(bid).accepted()).isEqualTo(i < accepted);
         }
         assertChangesNothing(bid(9_000, 1, 10_00).toBytes(), ReasonCode.TOO_MANY_PARTICIPANTS);

@@ -66,12 +66,8 @@ public final class FileStore implements Store, AutoCloseable {
     /** A queued write, which may wait {@code delayMs} for others. */
     private record Write(
             long group, Mode mode, List<JournalChange> changes, Runnable onStored, long delayMs, FollowUp followUp) {
-        Write(long group, Mode mode, List<JournalChange> changes, Runnable onStored, long delayMs) {
-            this(group, mode, changes, onStored, delayMs, FollowUp.NONE);
-        }
-
-        Write(long group, Mode mode, List<JournalChange> changes, Runnable onStored) {
-            this(group, mode, changes, onStored, 0);
+        static Write of(long group, Mode mode, List<JournalChange> changes, Runnable onStored) {
+            return new Write(group, mode, changes, onStored, 0, FollowUp.NONE);
         }
     }
 
@@ -296,7 +292,7 @@ public final class FileStore implements Store, AutoCloseable {
     private void openJournal(long group, LogReplay stored) throws IOException {
         journals.put(group, Journal.open(fileOf(group), stored.reader(), disk));
         if (stored.reader().isOfEarlierFormat()) {
-            replace(new Write(group, Mode.REWRITE, whole(group), null));
+            replace(Write.of(group, Mode.REWRITE, whole(group), null));
         }
     }
 
@@ -338,7 +334,7 @@ public final class FileStore implements Store, AutoCloseable {
             return;
         }
         addedBytes.remove(group);
-        enqueue(new Write(group, Mode.REWRITE_INTO_SPARE, whole(group), onStored));
+        enqueue(Write.of(group, Mode.REWRITE_INTO_SPARE, whole(group), onStored));
     }
 
     /** Returns the records that reproduce a group's complete state. */
@@ -372,7 +368,7 @@ public final class FileStore implements Store, AutoCloseable {
             add(FACTS, JournalChange.fact(key, value), onStored);
         } else {
             addedBytes.remove(FACTS);
-            enqueue(new Write(FACTS, Mode.REWRITE, whole(FACTS), onStored));
+            enqueue(Write.of(FACTS, Mode.REWRITE, whole(FACTS), onStored));
         }
     }
 
@@ -393,14 +389,20 @@ public final class FileStore implements Store, AutoCloseable {
     @Override
     public void storeCommitted(long group, long index) {
         memory.storeCommitted(group, index);
-        enqueue(new Write(group, Mode.APPEND, List.of(JournalChange.committed(index)), null, COMMIT_INDEX_DELAY_MS));
+        enqueue(new Write(
+                group,
+                Mode.APPEND,
+                List.of(JournalChange.committed(index)),
+                null,
+                COMMIT_INDEX_DELAY_MS,
+                FollowUp.NONE));
     }
 
     @Override
     public void drop(long group, Runnable onStored) {
         memory.drop(group, () -> {});
         addedBytes.remove(group);
-        enqueue(new Write(group, Mode.DELETE, List.of(), onStored));
+        enqueue(Write.of(group, Mode.DELETE, List.of(), onStored));
     }
 
     @Override
@@ -456,7 +458,7 @@ public final class FileStore implements Store, AutoCloseable {
     public void purge(Set<Long> keptGroups, Runnable onStored) {
         for (long group : mirror.groups()) {
             if (keptGroups.contains(group)) {
-                enqueue(new Write(group, Mode.REWRITE, whole(group), null));
+                enqueue(Write.of(group, Mode.REWRITE, whole(group), null));
             } else {
                 drop(group, null);
             }
@@ -493,7 +495,7 @@ public final class FileStore implements Store, AutoCloseable {
 
     private void add(long group, JournalChange change, Runnable onStored, long delayMs) {
         addedBytes.merge(group, (long) change.length(), Long::sum);
-        enqueue(new Write(group, Mode.APPEND, List.of(change), onStored, delayMs));
+        enqueue(new Write(group, Mode.APPEND, List.of(change), onStored, delayMs, FollowUp.NONE));
     }
 
     // ---------------------------------------------------------------- writer thread
@@ -649,7 +651,7 @@ public final class FileStore implements Store, AutoCloseable {
     @Override
     public void close() throws IOException {
         closed = true;
-        writes.add(new Write(FACTS, Mode.APPEND, List.of(), null), 0);
+        writes.add(Write.of(FACTS, Mode.APPEND, List.of(), null), 0);
         boolean interrupted = Thread.interrupted(); // An earlier interrupt must not cut the last writes short.
         try {
             writer.join();

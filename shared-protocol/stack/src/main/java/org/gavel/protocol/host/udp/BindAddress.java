@@ -25,11 +25,6 @@ public record BindAddress(String wanted, InetAddress local, List<InetAddress> br
     private static final Pattern LOOPBACK_ADDRESS = Pattern.compile("127(\\." + OCTET + "){3}");
     private static final String LAN = "lan";
 
-    /** Creates an address whose subnet is unknown. */
-    public BindAddress(String wanted, InetAddress local, List<InetAddress> broadcasts, String card, List<String> rivals, boolean provisional) {
-        this(wanted, local, broadcasts, card, rivals, provisional, Integer.SIZE);
-    }
-
     /**
      * Returns every network that the text can mean, the most likely one first. Only {@code lan} can mean several.
      *
@@ -154,7 +149,7 @@ public record BindAddress(String wanted, InetAddress local, List<InetAddress> br
 
     private static BindAddress loopback(String address) {
         // The loopback card itself claims to have no broadcast address.
-        return new BindAddress(address, literal(address), List.of(literal("127.255.255.255")), "loopback", List.of(), false);
+        return new BindAddress(address, literal(address), List.of(literal("127.255.255.255")), "loopback", List.of(), false, Integer.SIZE);
     }
 
     private static InetAddress literal(String ipv4) {

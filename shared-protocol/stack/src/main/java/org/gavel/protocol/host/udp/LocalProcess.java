@@ -42,7 +42,7 @@ public final class LocalProcess {
                     return ProcessIdentity.UNKNOWN;
                 }
                 String host = Files.readString(PROC.resolve(BOOT_ID)).trim() + "/" + Files.readSymbolicLink(PROC.resolve("self/ns/pid"));
-                return parse(self).map(stat -> new ProcessIdentity(host, pid, stat.startTicks)).orElse(ProcessIdentity.UNKNOWN);
+                return parse(self).map(stat -> new ProcessIdentity(host, pid, stat.startTicks, 0)).orElse(ProcessIdentity.UNKNOWN);
             } catch (IOException e) {
                 return ProcessIdentity.UNKNOWN; // no Linux, or a /proc that keeps to itself
             }

@@ -29,12 +29,12 @@ class LocalProcessTest {
 
     @Test
     void shouldNotMistakeARecycledPid() {
-        assertThat(LocalProcess.state(new ProcessIdentity(own.host(), own.pid(), own.startTicks() + 1))).isEqualTo(ProcessState.ENDED);
+        assertThat(LocalProcess.state(new ProcessIdentity(own.host(), own.pid(), own.startTicks() + 1, 0))).isEqualTo(ProcessState.ENDED);
     }
 
     @Test
     void shouldKnowNothingOfAnotherMachine() {
-        assertThat(LocalProcess.state(new ProcessIdentity("elsewhere", own.pid(), own.startTicks()))).isEqualTo(ProcessState.UNKNOWN);
+        assertThat(LocalProcess.state(new ProcessIdentity("elsewhere", own.pid(), own.startTicks(), 0))).isEqualTo(ProcessState.UNKNOWN);
         assertThat(LocalProcess.state(ProcessIdentity.UNKNOWN)).isEqualTo(ProcessState.UNKNOWN);
     }
 
@@ -43,7 +43,7 @@ class LocalProcessTest {
         Process child = new ProcessBuilder("cat").start();
         String stat = Files.readString(Path.of("/proc/" + child.pid() + "/stat"), StandardCharsets.ISO_8859_1);
         long startTicks = Long.parseLong(stat.substring(stat.lastIndexOf(')') + 2).split(" ")[19]);
-        ProcessIdentity identity = new ProcessIdentity(own.host(), child.pid(), startTicks);
+        ProcessIdentity identity = new ProcessIdentity(own.host(), child.pid(), startTicks, 0);
         assertThat(LocalProcess.state(identity)).isEqualTo(ProcessState.RUNNING);
         child.destroyForcibly();
         assertThat(child.waitFor(30, TimeUnit.SECONDS)).isTrue();
