@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -44,16 +43,14 @@ class LaunchTest {
     }
 
     @Test
-    void shouldReadThePassphraseFileFromEitherSettingUnlessItIsUnreadable() throws IOException {
+    void shouldReadThePassphraseFileFromItsSettingUnlessItIsUnreadable() throws IOException {
         Path passphrase = Files.writeString(folder.resolve("passphrase"), "amber kite lemon otter wire\n");
-        for (String name : List.of("passphrase-file", "class-file")) {
-            OptionSpec option =
-                    new CommandLine(new DesktopOptions()).getCommandSpec().findOption("--" + name);
-            assertThat(SharedOptions.setting(settings(name, passphrase), option))
-                    .isEqualTo(passphrase.toString());
-            assertThat(SharedOptions.setting(settings(name, folder.resolve("missing")), option))
-                    .isNull();
-        }
+        String name = "passphrase-file";
+        OptionSpec option =
+                new CommandLine(new DesktopOptions()).getCommandSpec().findOption("--" + name);
+        assertThat(SharedOptions.setting(settings(name, passphrase), option)).isEqualTo(passphrase.toString());
+        assertThat(SharedOptions.setting(settings(name, folder.resolve("missing")), option))
+                .isNull();
     }
 
     private Settings settings(String name, Path value) throws IOException {

@@ -75,12 +75,12 @@ public final class DesktopOptions {
 
     Phrase words;
 
-    @Option(names = {"--passphrase-file", "--class-file"}, paramLabel = "FILE", description = "file with the passphrase of a secured cluster, as printed by 'gavel-node phrase'; without this option the app asks for it")
+    @Option(names = "--passphrase-file", paramLabel = "FILE", description = "file with the passphrase of a secured cluster, as printed by 'gavel-node phrase'; without this option the app asks for it")
     void words(Path file) {
         try {
             words = Passphrases.read(file);
         } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), "--passphrase-file (--class-file): " + e.getMessage(), e);
+            throw new ParameterException(spec.commandLine(), "--passphrase-file: " + e.getMessage(), e);
         }
     }
 

@@ -151,7 +151,7 @@ class WindowProcessIT {
 
     @Test
     void shouldLookWhereTheSettingsThatStaySayThoughTheirWordsAreForOthers() throws Exception {
-        Files.writeString(Files.createDirectories(WindowProcess.settingsFolder(home)).resolve("config"), "bind = nosuch0\nclass-file = " + home.resolve("not-for-everybody"));
+        Files.writeString(Files.createDirectories(WindowProcess.settingsFolder(home)).resolve("config"), "bind = nosuch0\npassphrase-file = " + home.resolve("not-for-everybody"));
         try (WindowProcess window = WindowProcess.start(home, false, "--snapshot", home.resolve("nothing.png").toString())) {
             assertThat(window.awaitExit()).isEqualTo(USAGE);
             assertThat(window.output()).contains("there is no network interface 'nosuch0'");

@@ -1,7 +1,6 @@
 package org.gavel.node.cli;
 
 import java.nio.file.Files;
-import java.util.List;
 import java.util.OptionalInt;
 import org.gavel.node.cli.options.Mistakes;
 import org.gavel.node.cli.options.PeerConverter;
@@ -55,7 +54,7 @@ public final class SharedOptions {
     public static String setting(Settings settings, ArgSpec argument) {
         String value = settings.defaultValue(argument);
         boolean passphrase =
-                argument instanceof OptionSpec option && List.of(option.names()).contains("--passphrase-file");
+                argument instanceof OptionSpec option && option.longestName().equals("--passphrase-file");
         return value != null && passphrase && !Files.isReadable(SystemText.path(value)) ? null : value;
     }
 

@@ -59,7 +59,7 @@ class CommandsTest {
 
     /** Such as "$DATA" where nobody has set it: the node would keep its memory in whatever folder one is in. */
     @ParameterizedTest
-    @ValueSource(strings = {"node --data=", "node --items=", "status --class-file=", "lots ", "sell ", "check-history ", "log verify "})
+    @ValueSource(strings = {"node --data=", "node --items=", "status --passphrase-file=", "lots ", "sell ", "check-history ", "log verify "})
     void shouldRefuseAFileWithoutAName(String line) {
         assertThat(program.run(line.split(" ", -1))).isEqualTo(ExitCode.USAGE);
         assertThat(program.err).singleElement().asString().contains("the file or folder name is empty");

@@ -48,7 +48,7 @@ class MissingAlgorithmTest {
                 + IdentityKey.make().open() + "\n";
         Path passphrase = Files.writeString(folder.resolve("passphrase"), text);
 
-        assertBlamesTheRuntime("status", "--class-file", passphrase.toString());
+        assertBlamesTheRuntime("status", "--passphrase-file", passphrase.toString());
     }
 
     private Map<String, String> environment() {

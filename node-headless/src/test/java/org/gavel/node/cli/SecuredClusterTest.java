@@ -52,7 +52,7 @@ class SecuredClusterTest {
     @Test
     void shouldNameTheMisspeltWordAndTheOneThatWasMeant(@TempDir Path folder) throws IOException {
         Path passphrase = Files.writeString(folder.resolve("words"), "amber kite lemn otter wire\n");
-        assertThat(runAgainstSecuredCluster("", true, "status", "--class-file", passphrase.toString()))
+        assertThat(runAgainstSecuredCluster("", true, "status", "--passphrase-file", passphrase.toString()))
                 .isEqualTo(2);
         assertThat(program.err)
                 .singleElement()
@@ -62,7 +62,7 @@ class SecuredClusterTest {
                         "",
                         true,
                         "status",
-                        "--class-file",
+                        "--passphrase-file",
                         folder.resolve("none").toString()))
                 .isEqualTo(2);
         assertThat(program.err.get(1)).contains("no such file");

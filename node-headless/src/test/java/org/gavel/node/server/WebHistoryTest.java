@@ -23,8 +23,6 @@ import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.SaleInfo;
-import org.gavel.protocol.client.relay.AuctionRelay;
-import org.gavel.protocol.client.relay.RelayListener;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
@@ -176,11 +174,6 @@ class WebHistoryTest {
         SaleInfo ofRival = evening.await(cluster.bidder("rival").client.sale(SALE));
         assertThat(ofRival.lot("1").toString()).doesNotContain("22000");
         assertThat(web.sale(SALE).orElseThrow().lots().get(0).toString()).doesNotContain("22000");
-        AuctionRelay relay = cluster.bidder("relay")
-                .client
-                .relay(SALE, cluster.auction(SALE).assignment().group(), new RelayListener() {});
-        cluster.run(2_000);
-        assertThat(relay.rememberedBids("1")).isNotEmpty().noneMatch(bid -> bid.amountCents() == 220_00);
     }
 
     @Test

@@ -64,9 +64,9 @@ public final class ConfigCommand implements Callable<Integer> {
             if (json && given != null) {
                 context.lines()
                         .out(ClientCommand.GSON.toJson(
-                                Json.object("option", given.name(), "value", value, "from", given.from())));
+                                Json.object("option", name, "value", value, "from", given.from())));
             } else if (!json && !value.isEmpty()) {
-                rows.add(List.of(given == null ? name : given.name(), value, given == null ? "default" : given.from()));
+                rows.add(List.of(name, value, given == null ? "default" : given.from()));
             }
         });
         if (!json) {

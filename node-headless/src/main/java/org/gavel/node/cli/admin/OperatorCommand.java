@@ -45,7 +45,7 @@ public final class OperatorCommand implements Callable<Integer> {
     private String name = IdentityFile.defaultName();
 
     @Option(
-            names = {"--passphrase-file", "--class-file"},
+            names = "--passphrase-file",
             paramLabel = "FILE",
             description = "the cluster's passphrase file; without this option, the line to add to that file is printed")
     Path passphraseFile;

@@ -1,6 +1,5 @@
 package org.gavel.node.cli.event;
 
-import com.google.gson.JsonArray;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.node.cli.command.Question;
@@ -45,8 +44,7 @@ abstract class RemovalCommand extends SavedEventCommand {
                             "lost",
                                     Json.array(
                                             kept.map(Continuation::lost).orElse(List.of()),
-                                            Continuation.LostSale::auctionId),
-                            "unlisted", new JsonArray()),
+                                            Continuation.LostSale::auctionId)),
                     Removals.outcome(removal).lines().toArray(String[]::new));
         }
     }

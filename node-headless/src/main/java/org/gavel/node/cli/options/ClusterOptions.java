@@ -65,8 +65,8 @@ public final class ClusterOptions {
         }
     }
 
-    @Option(names = {"--passphrase-file", "--class-file"}, paramLabel = "FILE", description = "file with the passphrase of a secured cluster, as 'phrase' prints it; - reads it from standard input")
-    Path classFile;
+    @Option(names = "--passphrase-file", paramLabel = "FILE", description = "file with the passphrase of a secured cluster, as 'phrase' prints it; - reads it from standard input")
+    Path passphraseFile;
 
     /** {@link Settings} turns this option into the defaults of the others. */
     @Option(names = "--event", paramLabel = "NAME", description = "an event of this computer, as 'event list' shows it; it stands for --cluster, --bind, --port, --peer and --passphrase-file")
@@ -102,21 +102,21 @@ public final class ClusterOptions {
     }
 
     public boolean hasPassphrase() {
-        return classFile != null;
+        return passphraseFile != null;
     }
 
     /** Returns whether the passphrase comes from standard input. */
     public boolean readsStandardInput() {
-        return classFile != null && classFile.toString().equals(STANDARD_INPUT);
+        return passphraseFile != null && passphraseFile.toString().equals(STANDARD_INPUT);
     }
 
     /** @param in where words may stand that no file has */
     public Admission admission(InputStream in) {
-        if (key == null && classFile != null) {
+        if (key == null && passphraseFile != null) {
             try {
                 boolean typed = readsStandardInput();
-                operators = typed ? List.of() : Passphrases.operators(classFile);
-                admit(typed ? Passphrases.parse(StandardInput.readLine(in)) : Passphrases.read(classFile));
+                operators = typed ? List.of() : Passphrases.operators(passphraseFile);
+                admit(typed ? Passphrases.parse(StandardInput.readLine(in)) : Passphrases.read(passphraseFile));
             } catch (IllegalArgumentException e) {
                 throw new CliException(ExitCode.USAGE, e.getMessage(), e);
             }

@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -117,18 +116,15 @@ public final class Settings implements IDefaultValueProvider {
             "simulate --history",
             "simulate --nodes",
             "simulate --machines");
-    /** Maps the alias of a setting to its main name. */
-    private static final Map<String, String> ALIASES = Map.of("class-file", "passphrase-file");
 
     private static final Path MACHINE_FILE = Path.of("/etc/gavel/config");
 
     /**
      * Holds the value of one setting.
      *
-     * @param name the setting's name as the user wrote it, which may be an alias
      * @param from the variable, or the file and line, for messages
      */
-    public record Given(String name, String value, String from) {}
+    public record Given(String value, String from) {}
 
     private final Map<String, String> environment;
     private final Map<String, Given> fromFiles = new LinkedHashMap<>();
@@ -172,8 +168,8 @@ public final class Settings implements IDefaultValueProvider {
                         "port", Integer.toString(event.network().port()),
                         "peer", event.network().peersOption(),
                         "passphrase-file", SystemText.name(folder.passphraseFile()))
-                .forEach((name, value) -> fromEvent.put(
-                        name, value.isEmpty() ? null : new Given(name, value, "the event " + event.name())));
+                .forEach((name, value) ->
+                        fromEvent.put(name, value.isEmpty() ? null : new Given(value, "the event " + event.name())));
     }
 
     private static String named(String option, String... args) {
@@ -207,15 +203,12 @@ public final class Settings implements IDefaultValueProvider {
                         .strip()
                         .toLowerCase(Locale.ROOT)
                         .replaceFirst("^-+", "");
-                Given given =
-                        new Given(name, text.substring(equals + 1).strip(), SystemText.name(file) + ", line " + number);
+                Given given = new Given(text.substring(equals + 1).strip(), SystemText.name(file) + ", line " + number);
                 inFile.merge(
-                        mainName(name),
+                        name,
                         given,
                         (first, next) -> new Given(
-                                first.name,
-                                first.value + "," + next.value,
-                                first.from)); // valid only for repeatable options
+                                first.value + "," + next.value, first.from)); // valid only for repeatable options
             }
         } catch (IOException e) {
             throw new CliException(
@@ -248,11 +241,7 @@ public final class Settings implements IDefaultValueProvider {
 
     /** Returns the option's name as a setting, for example {@code cluster}. */
     public static String name(OptionSpec option) {
-        return mainName(option.longestName().replaceFirst("^-+", ""));
-    }
-
-    private static String mainName(String name) {
-        return ALIASES.getOrDefault(name, name);
+        return option.longestName().replaceFirst("^-+", "");
     }
 
     /** Returns whether the option applies to a single run and therefore cannot be a setting. */
@@ -272,13 +261,8 @@ public final class Settings implements IDefaultValueProvider {
         if (fromEvent.containsKey(name)) {
             return fromEvent.get(name);
         }
-        Stream<String> aliases =
-                ALIASES.keySet().stream().filter(alias -> mainName(alias).equals(name));
-        return Stream.concat(Stream.of(name), aliases)
-                .map(this::fromEnvironment)
-                .filter(Objects::nonNull)
-                .findFirst()
-                .orElse(fromFiles.get(name));
+        Given variable = fromEnvironment(name);
+        return variable != null ? variable : fromFiles.get(name);
     }
 
     /** The subcommands of {@code event} are named with their group, because there are two commands called join. */
@@ -291,7 +275,7 @@ public final class Settings implements IDefaultValueProvider {
     private Given fromEnvironment(String name) {
         String variable = PREFIX + name.toUpperCase(Locale.ROOT).replace('-', '_');
         String value = environment.get(variable);
-        return value == null ? null : new Given(name, value, variable);
+        return value == null ? null : new Given(value, variable);
     }
 
     @Override
@@ -308,7 +292,7 @@ public final class Settings implements IDefaultValueProvider {
                 String name = variable.substring(PREFIX.length())
                         .toLowerCase(Locale.ROOT)
                         .replace('_', '-');
-                all.put(mainName(name), new Given(name, value, variable));
+                all.put(name, new Given(value, variable));
             }
         });
         fromFiles.forEach(all::putIfAbsent);

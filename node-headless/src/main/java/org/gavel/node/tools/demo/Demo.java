@@ -34,11 +34,11 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
-import org.gavel.protocol.trace.TraceJson;
 
 /** The demonstration, from the first process to the verdict. */
 final class Demo implements AutoCloseable {
     private static final String CLUSTER = "demo";
+    private static final long DURATION_MS = 20_000;
     private static final long READY_MS = 45_000;
     private static final long SETTLE_MS = 40_000;
     private static final long TAKE_OVER_MS = 12_000;
@@ -51,7 +51,6 @@ final class Demo implements AutoCloseable {
     private static final List<String> PREFERRED_ITEMS = List.of("lamp", "clock");
 
     private final int nodeCount;
-    private final long durationMs;
     private final DemoReport report;
     private final HistoryRecorder history;
     private final int port = NodeProcesses.freePort();
@@ -71,9 +70,8 @@ final class Demo implements AutoCloseable {
     private AuctionHouse house;
 
     /** @param history of what the bidders and watchers ask and are told */
-    Demo(JvmLauncher launcher, int nodeCount, long durationMs, DemoReport report, HistoryRecorder history) {
+    Demo(JvmLauncher launcher, int nodeCount, DemoReport report, HistoryRecorder history) {
         this.nodeCount = nodeCount;
-        this.durationMs = durationMs;
         this.report = report;
         this.history = history;
         processes = new NodeProcesses(launcher);
@@ -97,7 +95,7 @@ final class Demo implements AutoCloseable {
         ledger.awaitAccepted(ledger.acceptedCount() + BIDS_BEFORE_KILL, TAKE_OVER_MS);
         tellStanding();
         killManager();
-        if (!ledger.awaitEnd(durationMs + END_MS)) {
+        if (!ledger.awaitEnd(DURATION_MS + END_MS)) {
             complaints.add("the auction did not end, or bids are still unanswered");
         }
         bidders.forEach(Bidder::stop);
@@ -105,11 +103,6 @@ final class Demo implements AutoCloseable {
         Verdict verdict = withOwnComplaints(ledger.verdict());
         report.verdict(verdict, auction.auctionId(), takeOvers, sinceStartMs());
         return verdict.holds();
-    }
-
-    /** Every kept trace event, for those who want to know exactly. */
-    List<String> traceLines() {
-        return cluster.eventsSince(0).stream().map(event -> TraceJson.write(List.of(event))).map(array -> array.substring(1, array.length() - 1)).toList();
     }
 
     private Verdict withOwnComplaints(Verdict v) {
@@ -159,7 +152,7 @@ final class Demo implements AutoCloseable {
     private StartResult startAuction() throws IOException, InterruptedException {
         List<ItemInfo> items = Waiting.on(house.list()).items();
         ItemInfo item = items.stream().filter(i -> PREFERRED_ITEMS.contains(i.id())).findFirst().orElse(items.get(0));
-        StartResult auction = Waiting.on(house.start(StartRequest.of(item.id(), durationMs)));
+        StartResult auction = Waiting.on(house.start(StartRequest.of(item.id(), DURATION_MS)));
         called.learnAuction(auction.group(), auction.auctionId());
         for (int i = 1; i <= 2; i++) {
             client("watcher " + i).watch(auction.auctionId(), ledger.watcher("watcher " + i));
@@ -173,7 +166,7 @@ final class Demo implements AutoCloseable {
             bidders.add(bidder);
             Waiting.on(bidder.start());
         }
-        report.auction(auction, item, durationMs, Cast.BIDDERS, Waiting.on(house.status()));
+        report.auction(auction, item, DURATION_MS, Cast.BIDDERS, Waiting.on(house.status()));
         return auction;
     }
 

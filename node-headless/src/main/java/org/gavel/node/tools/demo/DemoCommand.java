@@ -18,20 +18,11 @@ import picocli.CommandLine.Option;
     "Takes about half a minute. Exits with 0 only if no accepted bid was lost or duplicated. Stops every process that it starts."},
     footer = {"", "Examples:", "  gavel-node demo", "  gavel-node demo --nodes 12", "  gavel-node demo --json"})
 public final class DemoCommand extends BoundedCommand {
-    private static final long DURATION_S_MIN = 10;
-    private static final long DURATION_S_MAX = 40;
-
     @Option(names = "--nodes", paramLabel = "N", defaultValue = "7", description = "number of server nodes, 5 to 20 (default: ${DEFAULT-VALUE}); with 7, two are spare")
     int nodes;
 
     @Option(names = "--json", description = "print one JSON object per line")
     boolean json;
-
-    @Option(names = "--duration", paramLabel = "SECONDS", defaultValue = "20", hidden = true, description = "how long the auction runs")
-    long durationS;
-
-    @Option(names = "--trace", paramLabel = "FILE", hidden = true, description = "write every trace event to FILE, one JSON object per line")
-    Path trace;
 
     @Option(names = "--history", paramLabel = "FILE", description = "write the bidders' requests and responses to FILE, for 'check-history' (docs/reference/history-checker.md)")
     Path history;
@@ -55,16 +46,11 @@ public final class DemoCommand extends BoundedCommand {
     public Integer call() throws IOException, InterruptedException {
         require(nodes >= Cast.NODES_MIN && nodes <= Cast.NODES_MAX, "--nodes must be from " + Cast.NODES_MIN + " to " + Cast.NODES_MAX + ", not " + nodes
             + "; the demo needs a manager, an auctioneer and three followers");
-        require(durationS >= DURATION_S_MIN && durationS <= DURATION_S_MAX, "--duration must be from " + DURATION_S_MIN + " to " + DURATION_S_MAX + " seconds");
         DemoReport report = json ? new JsonReport(out) : new TextReport(out, new Ink(terminal, environment, Computer.Platform.current()));
         try (HistoryRecorder recorder = new HistoryRecorder(history == null ? Writer.nullWriter() : Files.newBufferedWriter(history),
                 () -> System.currentTimeMillis() * 1_000, "demo", false);
-             Demo demo = new Demo(JvmLauncher.current(), nodes, durationS * 1_000, report, recorder)) {
-            boolean held = demo.run();
-            if (trace != null) {
-                Files.write(trace, demo.traceLines());
-            }
-            return held ? 0 : 1;
+             Demo demo = new Demo(JvmLauncher.current(), nodes, report, recorder)) {
+            return demo.run() ? 0 : 1;
         }
     }
 }

@@ -25,9 +25,9 @@ class OperatorCommandTest {
         program.environment =
                 Map.of("GAVEL_CONFIG", "none", "XDG_CONFIG_HOME", folder.toString(), "APPDATA", folder.toString());
         Path passphrase = Files.writeString(folder.resolve("words"), "amber kite lemon otter wire");
-        assertThat(program.run("operator", "--as", "Anna B", "--class-file", passphrase.toString()))
+        assertThat(program.run("operator", "--as", "Anna B", "--passphrase-file", passphrase.toString()))
                 .isZero();
-        assertThat(program.run("operator", "--as", "Anna B", "--class-file", passphrase.toString()))
+        assertThat(program.run("operator", "--as", "Anna B", "--passphrase-file", passphrase.toString()))
                 .isZero();
         assertThat(program.out.get(0)).startsWith("Anna-B is an operator");
         assertThat(program.out.get(0)).contains("every machine", "restart every node");

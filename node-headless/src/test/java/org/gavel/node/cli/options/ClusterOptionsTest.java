@@ -53,7 +53,7 @@ class ClusterOptionsTest {
         ByteArrayInputStream in =
                 new ByteArrayInputStream("amber kite lemon otter wire\nlist\n".getBytes(StandardCharsets.UTF_8));
         ClusterOptions options = new ClusterOptions();
-        options.classFile = Path.of("-");
+        options.passphraseFile = Path.of("-");
         options.cluster("hall");
         assertThat(options.admission(in).isSealed()).isTrue();
         assertThat(new String(in.readAllBytes(), StandardCharsets.UTF_8)).isEqualTo("list\n");

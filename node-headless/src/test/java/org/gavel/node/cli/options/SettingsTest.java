@@ -15,12 +15,11 @@ import org.gavel.node.cli.admin.NodeCommand;
 import org.gavel.node.cli.bidding.ListCommand;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
+import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.sale.SellCommand;
 import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -136,7 +135,7 @@ class SettingsTest {
 
     @Test
     void shouldIgnoreEmptyVariables() {
-        program.environment = Map.of("GAVEL_CLASS_FILE", "", "GAVEL_PORT", " ");
+        program.environment = Map.of("GAVEL_PASSPHRASE_FILE", "", "GAVEL_PORT", " ");
 
         assertThat(program.run("status")).isZero();
         assertThat(program.opened.cluster.port()).isEqualTo(45_454);
@@ -177,19 +176,26 @@ class SettingsTest {
                 .anyMatch(line -> line.matches("port +45454 +default"));
     }
 
-    @ParameterizedTest
-    @CsvSource({"passphrase-file, GAVEL_PASSPHRASE_FILE", "class-file, GAVEL_CLASS_FILE"})
-    void shouldAcceptThePassphraseFileUnderBothNames(String name, String variable) throws IOException {
+    @Test
+    void shouldRefuseTheFormerNameOfThePassphraseFile() throws IOException {
+        assertThat(program.run("list", "--config", file("class-file = words"))).isEqualTo(ExitCode.USAGE);
+        assertThat(program.err).singleElement().asString().contains("there is no setting 'class-file'");
+    }
+
+    @Test
+    void shouldTakeThePassphraseFileFromAnOptionASettingOrAVariable() throws IOException {
+        String name = "passphrase-file";
+        String variable = "GAVEL_PASSPHRASE_FILE";
         assertThat(program.run("list", "--" + name, "typed")).isZero();
-        assertThat(program.opened.cluster.classFile).hasToString("typed");
+        assertThat(program.opened.cluster.passphraseFile).hasToString("typed");
 
         String config = file(name + " = from-file");
         assertThat(program.run("list", "--config", config)).isZero();
-        assertThat(program.opened.cluster.classFile).hasToString("from-file");
+        assertThat(program.opened.cluster.passphraseFile).hasToString("from-file");
 
         program.environment = Map.of("GAVEL_CONFIG", file("passphrase-file = from-file"), variable, "from-variable");
         assertThat(program.run("list")).isZero();
-        assertThat(program.opened.cluster.classFile).hasToString("from-variable");
+        assertThat(program.opened.cluster.passphraseFile).hasToString("from-variable");
 
         program.out.clear();
         assertThat(program.run("config", "--json")).isZero();

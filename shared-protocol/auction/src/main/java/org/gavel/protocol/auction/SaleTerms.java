@@ -53,12 +53,7 @@ public record SaleTerms(
         return new SaleTerms(way, eachMs, staggerMs, softCloseMs, premiumPermille, other, steps);
     }
 
-    /** Returns the buyer's premium on this price, rounded half up. */
-    public long premiumCents(long priceCents) {
-        return premiumCents(priceCents, premiumPermille);
-    }
-
-    /** Returns the buyer's premium at the given rate, rounded half up. */
+    /** Returns the buyer's premium on this price at the given rate, rounded half up. */
     public static long premiumCents(long priceCents, int premiumPermille) {
         return priceCents / PERMILLE * premiumPermille
                 + (priceCents % PERMILLE * premiumPermille + PERMILLE / 2) / PERMILLE;

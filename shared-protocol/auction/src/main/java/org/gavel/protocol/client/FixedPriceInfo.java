@@ -29,12 +29,7 @@ public record FixedPriceInfo(
      * @param bidder the buyer's ID (16 hex digits)
      * @param name the buyer's name, or an empty string if the paddle has none
      */
-    public record Purchase(String lot, String bidder, String name, int paddle, long priceCents) {
-        /** Returns the buyer's name and paddle. */
-        public String who() {
-            return LotInfo.who(name, paddle);
-        }
-    }
+    public record Purchase(String lot, String bidder, String name, int paddle, long priceCents) {}
 
     /** Returns null unless the lot has a fixed price. */
     public static FixedPriceInfo of(LotState state, Function<Uid, Participant> bidders) {

@@ -64,12 +64,7 @@ public record LotInfo(
      * @param bidder the bidder's ID (16 hex digits)
      * @param name the bidder's name, or an empty string if the paddle has none
      */
-    public record Bid(String bidder, String name, int paddle, long amountCents) {
-        /** Returns the bidder's name and paddle. */
-        public String who() {
-            return LotInfo.who(name, paddle);
-        }
-    }
+    public record Bid(String bidder, String name, int paddle, long amountCents) {}
 
     /** Creates a lot whose count of bids is exact. */
     public LotInfo(

@@ -383,11 +383,6 @@ public record SaleInfo(
         return front == null ? null : lot(front);
     }
 
-    /** Returns the buyer's premium on this price. */
-    public long premiumCents(long priceCents) {
-        return SaleTerms.premiumCents(priceCents, premiumPermille);
-    }
-
     /**
      * Returns when a silent sale closes. It is empty for other sales, for a finished one, and for a prepared one
      * without a closing time. During a break, it is the time that would hold if the sale resumed now.

@@ -58,11 +58,6 @@ public record Bill(Guest guest, String currency, List<ResultRow> purchases, List
         return Amount.format(cents, currency);
     }
 
-    /** Says what is to be given back, if more was paid than is due. */
-    public String refundSentence() {
-        return refundSentence(AmountNotation.TERMINAL);
-    }
-
     /** Says what is to be given back, with the amount in this notation. */
     public String refundSentence(AmountNotation notation) {
         return "A refund of " + notation.billed(-balanceCents(), currency) + " is due to " + guest.label() + ".";

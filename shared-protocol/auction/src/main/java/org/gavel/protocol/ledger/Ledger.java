@@ -324,11 +324,6 @@ public final class Ledger {
     }
 
     /** Describes an entry like {@link #describe}, but names sales and lots by their titles. */
-    public String describeWithTitles(Change change) {
-        return describeWithTitles(change, AmountNotation.TERMINAL);
-    }
-
-    /** Describes an entry by titles, with its amounts in this notation. */
     public String describeWithTitles(Change change, AmountNotation notation) {
         return new Descriptions(billing.guests, sales, billing::titleOf, Descriptions.References.TITLES, notation)
                 .of(change);

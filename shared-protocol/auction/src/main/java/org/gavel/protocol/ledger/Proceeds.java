@@ -11,12 +11,10 @@ import org.gavel.protocol.text.Names;
 
 /** The totals of one seller in one currency. The price goes to the seller, and the premium to the organiser. */
 public record Proceeds(String seller, String currency, int sold, int unsold, long priceCents) {
-    /** Adds up rows by seller, whatever the spelling. Rows without a seller or a result are left out. */
-    public static List<Proceeds> of(List<ResultRow> rows) {
-        return of(rows, Ledger.EMPTY);
-    }
-
-    /** Adds up rows like {@link #of(List)}. A seller who is given by paddle and by name appears once, by name. */
+    /**
+     * Adds up rows by seller, whatever the spelling. Rows without a seller or a result are left out. A seller who is
+     * given by paddle and by name appears once, by name.
+     */
     public static List<Proceeds> of(List<ResultRow> rows, Ledger ledger) {
         Map<String, String> spellings = new HashMap<>();
         rows.forEach(row -> spellings.putIfAbsent(Names.key(row.seller()), row.seller()));

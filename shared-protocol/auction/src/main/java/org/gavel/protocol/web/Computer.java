@@ -65,14 +65,6 @@ public record Computer(Uid id, String name, Platform platform, List<Uid> nodes, 
         return new Computer(id, other, platform, nodes, departure);
     }
 
-    /**
-     * Returns the change that makes this computer leave with its copies, or withdraws that request. A withdrawal does
-     * not bring back a node that has already been retired.
-     */
-    public EventChange setLeaving(boolean leaves) {
-        return new EventChange.PutComputer(id, platform, nodes, leaves);
-    }
-
     /** Returns the change that makes this computer leave in the given way. */
     public EventChange depart(Departure way) {
         return new EventChange.PutComputer(id, platform, nodes, way);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.money.AmountNotation;
 import org.junit.jupiter.api.Test;
 
 class DescriptionsTest {
@@ -24,7 +25,8 @@ class DescriptionsTest {
         Change voiding = ledger.changes().voidSale("sale-2", "7");
 
         assertThat(ledger.describe(voiding)).isEqualTo("voided sale-2/7 (hammer price €10.00)");
-        assertThat(ledger.describeWithTitles(voiding)).isEqualTo("voided lot 7 “Bicycle” (hammer price €10.00)");
+        assertThat(ledger.describeWithTitles(voiding, AmountNotation.TERMINAL))
+                .isEqualTo("voided lot 7 “Bicycle” (hammer price €10.00)");
     }
 
     @Test
@@ -34,14 +36,16 @@ class DescriptionsTest {
         Ledger after = Ledger.of(List.of(sale), List.of(new LedgerEntry(1, new Uid(7), "Clerk", 0, "", cancellation)));
 
         assertThat(after.describe(cancellation)).isEqualTo("cancelled sale-2");
-        assertThat(after.describeWithTitles(cancellation)).isEqualTo("cancelled “Silent sale”");
-        assertThat(after.describeWithTitles(voiding)).contains("“Bicycle”");
+        assertThat(after.describeWithTitles(cancellation, AmountNotation.TERMINAL))
+                .isEqualTo("cancelled “Silent sale”");
+        assertThat(after.describeWithTitles(voiding, AmountNotation.TERMINAL)).contains("“Bicycle”");
     }
 
     @Test
     void shouldFallBackOnTheAddressWhileASaleCannotBeRead() {
         Change voiding = ledger.changes().voidSale("sale-2", "7");
 
-        assertThat(Ledger.EMPTY.describeWithTitles(voiding)).startsWith("voided sale-2/7 ");
+        assertThat(Ledger.EMPTY.describeWithTitles(voiding, AmountNotation.TERMINAL))
+                .startsWith("voided sale-2/7 ");
     }
 }

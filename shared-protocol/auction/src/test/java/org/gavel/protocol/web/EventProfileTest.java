@@ -40,7 +40,7 @@ class EventProfileTest {
                 .with(new EventChange.PutComputer(new Uid(9), Computer.Platform.MACOS, List.of(new Uid(101)), true));
 
         assertThat(profile.computers()).extracting(Computer::id).containsExactly(new Uid(9), new Uid(2));
-        assertThatThrownBy(() -> profile.with(profile.computers().get(1).setLeaving(true)))
+        assertThatThrownBy(() -> profile.with(profile.computers().get(1).depart(Departure.KEEP_COPIES)))
                 .hasMessageContaining("Desk 1 is still handing over");
     }
 

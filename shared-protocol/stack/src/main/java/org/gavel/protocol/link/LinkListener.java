@@ -23,16 +23,6 @@ public interface LinkListener {
     /** An acknowledgement is overdue by a few round trips. It is reported again with each retransmission. */
     default void onOverdue(PeerId peer) { }
 
-    /**
-     * Exists only so that programs which implement or call it still compile.
-     *
-     * @deprecated a link measures its own waits, and does not call this
-     */
-    @Deprecated
-    default int waitFactor(NodeRef peer) {
-        return 1;
-    }
-
     /** Returns how long the link waits at least before each resend to this peer, which many others may be sending to as well. */
     default long repeatPauseMs(PeerId peer) {
         return 0;

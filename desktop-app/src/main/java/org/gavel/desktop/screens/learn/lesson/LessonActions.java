@@ -93,12 +93,12 @@ final class LessonActions {
             form("skip 20 s", "skip (\\d{1,3}) s", found -> forMs(true, Long.parseLong(found.group(1)) * MS)),
             form(
                     "wait for a new manager",
-                    "wait for a new (?:manager|INM)",
+                    "wait for a new manager",
                     found -> until(
                             false, (cluster, begunMs) -> cluster.election(true).isPresent())),
             form(
                     "wait for a new auctioneer",
-                    "wait for a new (?:auctioneer|active)",
+                    "wait for a new auctioneer",
                     found -> until(
                             false, (cluster, begunMs) -> cluster.election(false).isPresent())),
             form(

@@ -3,7 +3,6 @@ package org.gavel.desktop.screens.learn.lesson;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,8 +17,7 @@ final class NodeSelector {
                     + "or several of these joined by 'and'";
     private static final Pattern PHRASE =
             Pattern.compile("(?i)(?<one>the|an?|\\d{1,3}|all)(?:\\s+(?<size>largest|smallest))?\\s+"
-                    + "(?<kind>manager|INM|auctioneer|active|followers?|idle nodes?|nodes?)");
-    private static final Map<String, String> SYNONYMS = Map.of("inm", "manager", "active", "auctioneer");
+                    + "(?<kind>manager|auctioneer|followers?|idle nodes?|nodes?)");
 
     private interface Picker {
         List<SimulatedNode> of(LessonCluster cluster, boolean stopped);
@@ -66,8 +64,8 @@ final class NodeSelector {
 
     private static Optional<NodeSelector> of(Matcher phrase) {
         String one = phrase.group("one").toLowerCase(Locale.ROOT);
-        String typed = phrase.group("kind").toLowerCase(Locale.ROOT);
-        String kind = SYNONYMS.getOrDefault(typed, typed);
+        String kind = phrase.group("kind").toLowerCase(Locale.ROOT);
+
         String size = phrase.group("size") == null ? "" : phrase.group("size").toLowerCase(Locale.ROOT);
         boolean leader = kind.equals("manager") || kind.equals("auctioneer");
         boolean many = one.equals("all") || Character.isDigit(one.charAt(0));

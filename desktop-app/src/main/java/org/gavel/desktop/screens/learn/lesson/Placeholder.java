@@ -26,9 +26,6 @@ final class Placeholder {
                             .map(state -> state.standing().leaderName())
                             .filter(name -> !name.isEmpty())
                             .orElse("nobody")));
-    private static final Map<String, String> SYNONYMS = Map.of(
-            "how the INM was elected", "how the manager was elected",
-            "how the active was elected", "how the auctioneer was elected");
 
     private Placeholder() {}
 
@@ -62,7 +59,7 @@ final class Placeholder {
     }
 
     private static Function<LessonCluster, String> of(String words) {
-        Function<LessonCluster, String> known = KNOWN.get(SYNONYMS.getOrDefault(words, words));
+        Function<LessonCluster, String> known = KNOWN.get(words);
         if (known != null) {
             return known;
         }

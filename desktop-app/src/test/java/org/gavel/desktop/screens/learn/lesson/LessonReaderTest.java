@@ -24,14 +24,14 @@ class LessonReaderTest {
         Nodes: 4
 
         One leads,
-        and it is {the INM}.
+        and it is {the manager}.
 
         ## Now
         Ask: Who is next?
-        Answer: the INM
+        Answer: the manager
 
-        do: kill the INM
-        Do: wait for a new INM
+        do: kill the manager
+        Do: wait for a new manager
         Right: Yes.
         Events: serving, nominated
         """;
@@ -42,7 +42,8 @@ class LessonReaderTest {
         assertThat(lesson.title()).isEqualTo("Who is next?");
         assertThat(lesson.nodes()).isEqualTo(4);
         assertThat(lesson.pages()).extracting(Page::title).containsExactly("", "Now");
-        assertThat(((Text) lesson.pages().get(0).parts().get(0)).text()).isEqualTo("One leads, and it is {the INM}.");
+        assertThat(((Text) lesson.pages().get(0).parts().get(0)).text())
+                .isEqualTo("One leads, and it is {the manager}.");
         assertThat(lesson.pages().get(1).parts())
                 .hasExactlyElementsOfTypes(Question.class, Step.class, Step.class, Text.class, Quote.class);
         assertThat(((Quote) lesson.pages().get(1).parts().get(4)).kinds()).isEqualTo(List.of("serving", "nominated"));
@@ -75,22 +76,22 @@ class LessonReaderTest {
         Nodes: 5|Text; the lesson has no title
         % T|Nodes: 2; line 2: 'Nodes:' takes a number from 3 to 24, not '2'
         % T|Nodes: 1000, 2000, 1000; line 2: there must be 3 to 24 different node IDs
-        % T|Anser: the INM; line 2: 'Anser:' is not a keyword (did you mean 'Answer:'?)
-        % T|Do: kil the INM; line 2: 'kil the INM' is not a known action (did you mean 'kill'?)
+        % T|Anser: the manager; line 2: 'Anser:' is not a keyword (did you mean 'Answer:'?)
+        % T|Do: kil the manager; line 2: 'kil the manager' is not a known action (did you mean 'kill'?)
         % T|Do: kill the boss; line 2: 'the boss' does not name a node; write the manager
         % T|Do: dance; line 2: 'dance' is not a known action; write one of: kill WHO
-        % T|Do: kill the INM and the boss; line 2: 'the INM and the boss' does not name a node
+        % T|Do: kill the manager and the boss; line 2: 'the manager and the boss' does not name a node
         % T|Hello {the boss}; line 2: {the boss} is not a known placeholder
         % T|Ask: Who?|Text; line 2: the question has no answer
-        % T|Ask: Who?|Answer: the INM|Text; line 2: a question must be followed by an action
+        % T|Ask: Who?|Answer: the manager|Text; line 2: a question must be followed by an action
         % T|Ask: Who?|Answer: the weather; line 3: 'the weather' cannot be measured
-        % T|Ask: Who?|Answer: the INM|- amber; line 4: the choices for this question are the nodes themselves
+        % T|Ask: Who?|Answer: the manager|- amber; line 4: the choices for this question are the nodes themselves
         % T|Ask: How many?|Answer: messages|- few; line 4: 'few' contains no number
-        % T|Ask: How many?|Answer: messages|- up to 5|- 7 or more|Do: kill the INM; line 2: no choice matches 6
-        % T|Ask: How many?|Answer: messages|- up to 5|- 5 or more|Do: kill the INM; line 2: '5 or more' overlaps another choice
-        % T|Ask: How many?|Answer: messages|- up to 5|Do: kill the INM; line 2: no choice matches 6; add one, such as '6 or more'
+        % T|Ask: How many?|Answer: messages|- up to 5|- 7 or more|Do: kill the manager; line 2: no choice matches 6
+        % T|Ask: How many?|Answer: messages|- up to 5|- 5 or more|Do: kill the manager; line 2: '5 or more' overlaps another choice
+        % T|Ask: How many?|Answer: messages|- up to 5|Do: kill the manager; line 2: no choice matches 6; add one, such as '6 or more'
         % T|Ask: Is it?|Answer: the bid is kept|- maybe; line 4: 'maybe' must begin with 'yes' or 'no'
-        % T|Ask: Is it?|Answer: the bid is kept|- yes|Do: kill the INM; line 2: this question needs both choices
+        % T|Ask: Is it?|Answer: the bid is kept|- yes|Do: kill the manager; line 2: this question needs both choices
         % T|% U; line 2: a lesson has one title
         % T; the lesson is empty
         """)

@@ -16,7 +16,6 @@ import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.screens.learn.lesson.LessonView.Kind;
 import org.gavel.desktop.screens.learn.lesson.LessonView.Line;
@@ -102,43 +101,10 @@ class LessonsTest {
                 .allSatisfy((question, one) -> assertThat(one).as(question).hasSize(1));
     }
 
-    static List<String> earlierLessons() throws IOException, URISyntaxException {
-        try (Stream<Path> files = Files.list(earlier(""))) {
-            return files.map(file -> file.getFileName().toString()).sorted().toList();
-        }
-    }
-
-    private static Path earlier(String name) throws URISyntaxException {
-        return Path.of(LessonsTest.class.getResource("earlier/" + name).toURI());
-    }
-
-    @ParameterizedTest
-    @MethodSource("earlierLessons")
-    void shouldPlayFilesWrittenForTheFirstFormat(String name) throws Exception {
-        play(LessonLibrary.read(earlier(name)), 1);
-        assertThat(verdicts).isNotEmpty();
-        assertThat(summaries).as("election summaries that were checked").isPositive();
-        assertThat(player.view().diagrams()).isEmpty();
-    }
-
     @Test
     void shouldReadProseThatResemblesLaterKeywordsAsText() throws LessonFormatException {
         play(LessonReader.read("# Old\n\nRing: five nodes.\n\nTeam: red.\n\nShow: nothing."), 1);
         assertThat(texts).containsExactly("Ring: five nodes.", "Team: red.", "Show: nothing.");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"01-largest-uid.md", "06-slow-leader.md"})
-    void shouldTreatInmAndActiveAsManagerAndAuctioneer(String name) throws Exception {
-        String text = Files.readString(earlier(name))
-                .lines()
-                .map(line -> line.startsWith("Ask:")
-                        ? line
-                        : line.replace("manager", "INM").replace("auctioneer", "active"))
-                .collect(Collectors.joining("\n"));
-        play(LessonReader.read(text), 1);
-        assertThat(verdicts).isNotEmpty();
-        assertThat(summaries).isPositive();
     }
 
     @ParameterizedTest

@@ -190,10 +190,6 @@ public final class BidHistory {
         return seq;
     }
 
-    public long revision() {
-        return revision;
-    }
-
     /** Returns the number of lines other than refusals. */
     public int size() {
         return accepted.size();

@@ -5,8 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.gavel.protocol.auction.Participant;
-import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.client.BidResult;
@@ -122,10 +120,6 @@ public final class AuctionRelay {
         return ended;
     }
 
-    public Optional<Participant> participant(Uid bidder) {
-        return lots.participant(bidder);
-    }
-
     /** Returns a bidder's standing maximum for a lot, or 0. It must be shown to nobody else. */
     public long maximumOf(Uid bidder, String lot) {
         return lots.maximumOf(bidder, lot);
@@ -195,10 +189,5 @@ public final class AuctionRelay {
             bids.onEnd();
             onConnected(false);
         }
-    }
-
-    /** Returns the last few bids on a lot of a sale, newest first. {@code AuctionHistories} has all of them. */
-    public List<PlacedBid> rememberedBids(String lot) {
-        return lots.rememberedBids(lot);
     }
 }

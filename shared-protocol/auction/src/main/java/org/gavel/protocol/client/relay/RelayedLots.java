@@ -8,7 +8,6 @@ import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.Participant;
-import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleTerms;
@@ -217,7 +216,7 @@ public final class RelayedLots {
         return Optional.ofNullable(state.terms()).map(terms -> terms.item().title());
     }
 
-    public Optional<Participant> participant(Uid bidder) {
+    private Optional<Participant> participant(Uid bidder) {
         return state.participant(bidder);
     }
 
@@ -236,10 +235,5 @@ public final class RelayedLots {
             lots.put(guest.guest(), guest.lots().stream().map(this::lotNumber).toList());
         }
         return lots;
-    }
-
-    /** Returns the bids that the state of a lot names, for programs that were written for version 0.6. */
-    public List<PlacedBid> rememberedBids(String lot) {
-        return reported.containsKey(lot) ? RememberedBids.of(state, reported.get(lot)) : List.of();
     }
 }
