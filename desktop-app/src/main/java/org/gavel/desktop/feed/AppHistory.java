@@ -4,15 +4,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.gavel.node.cli.command.HistoryFile;
 import org.gavel.node.cli.output.CliException;
-import org.gavel.node.client.ConfinedClient;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.node.verification.linearizability.HistoryRecorder;
 import org.gavel.node.verification.linearizability.RecordedHouse;
-import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.client.AuctionListener;
-import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.identity.Uid;
 
 /** The file of {@code --history}, to which the app's clients of real clusters append their operations. */
@@ -40,42 +38,19 @@ public final class AppHistory {
         }
     }
 
-    ConfinedClient record(ConfinedClient client, Uid bidder) {
-        return recorder == null ? client : new RecordedHouse(new WatchingOnceOpen(client), bidder, recorder, () -> {});
+    AuctionHouse record(AuctionHouse client, Uid bidder) {
+        return recorder == null ? client : new RecordedHouse(watchingOnceOpen(client), bidder, recorder, () -> {});
     }
 
     /**
      * Begins to watch an auction only when it has opened. The recorder takes the terms from the first snapshot, and
      * that of a pending auction has none.
      */
-    private static final class WatchingOnceOpen extends ConfinedClient {
-        private final ConfinedClient house;
-
-        WatchingOnceOpen(ConfinedClient house) {
-            super(house);
-            this.house = house;
-        }
-
-        @Override
-        public void watch(String auctionId, AuctionListener listener) {
-            // This request waits for the opening. A single auction then refuses it, which does not matter.
-            house.sale(auctionId).whenComplete((sale, refusal) -> house.watch(auctionId, listener));
-        }
-
-        @Override
-        public CompletableFuture<BidResult> bid(String auctionId, long amountCents, String note) {
-            return house.bid(auctionId, amountCents, note);
-        }
-
-        @Override
-        public CompletableFuture<BidResult> say(String saleId, SaleWord word) {
-            return house.say(saleId, word);
-        }
-
-        @Override
-        public void close() {
-            house.close();
-        }
+    private static AuctionHouse watchingOnceOpen(AuctionHouse house) {
+        // A request for the sale waits for the opening. A single auction then refuses it, which does not matter.
+        return new WrappedHouse(house).on(HouseCall.Watch.class, watch -> house.sale(watch.auctionId())
+                .exceptionally(refusal -> null)
+                .thenCompose(sale -> house.call(watch)));
     }
 
     /** Closes the file, and returns a warning if a line could not be written. */

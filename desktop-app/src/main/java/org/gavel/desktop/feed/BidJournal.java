@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.gavel.node.client.ConfinedClient;
-import org.gavel.protocol.auction.SaleWord;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.NoAnswerException;
 
@@ -35,26 +36,15 @@ final class BidJournal {
     }
 
     /** Returns a client that does the same as the given one, and enters its bids here. */
-    synchronized ConfinedClient observe(ConfinedClient client) {
+    synchronized AuctionHouse observe(AuctionHouse client) {
         int sender = ++senders;
-        return new ConfinedClient(client) {
-            @Override
-            public CompletableFuture<BidResult> bid(String auctionId, long amountCents, String note) {
-                return enter(sender, auctionId, () -> client.bid(auctionId, amountCents, note));
-            }
-
-            @Override
-            public CompletableFuture<BidResult> say(String saleId, SaleWord word) {
-                return word.bidKind() == null
-                        ? client.say(saleId, word)
-                        : enter(sender, saleId, () -> client.say(saleId, word));
-            }
-
-            @Override
-            public void close() {
-                client.close();
-            }
-        };
+        return new WrappedHouse(client)
+                .on(HouseCall.Bid.class, bid -> enter(sender, bid.auctionId(), () -> client.call(bid)))
+                .on(
+                        HouseCall.Say.class,
+                        say -> say.word().bidKind() == null
+                                ? client.call(say)
+                                : enter(sender, say.saleId(), () -> client.call(say)));
     }
 
     /** The bid is sent under the lock, so that the journal has the order of sending. */

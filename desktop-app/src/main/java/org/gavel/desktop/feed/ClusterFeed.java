@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -60,14 +59,10 @@ public interface ClusterFeed extends AutoCloseable {
     }
 
     /** Reads the log of the auction that this node leads, independently of {@link #house}. */
-    default CompletableFuture<AuctionLog> readLog(NodeStatus auctioneer) {
-        return CompletableFuture.failedFuture(new RefusedException("the app is not connected to a cluster"));
-    }
+    CompletableFuture<AuctionLog> readLog(NodeStatus auctioneer);
 
     /** Reads a stretch of this node's own copy of a log. */
-    default CompletableFuture<LogPage> readPage(NodeStatus node, LogPage.Query query) {
-        return CompletableFuture.failedFuture(new RefusedException("the app is not connected to a cluster"));
-    }
+    CompletableFuture<LogPage> readPage(NodeStatus node, LogPage.Query query);
 
     NodeCommands nodes();
 

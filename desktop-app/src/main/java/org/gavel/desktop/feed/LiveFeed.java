@@ -50,8 +50,7 @@ public final class LiveFeed implements ClusterFeed {
     private final AtomicBoolean turnedAway;
     private final UdpHost host;
     private final ClusterWatcher watcher;
-    private final RenamableClient renamable;
-    private final AuctionHouse house;
+    private final RenamableClient house;
     private final LocalNodes localNodes;
     private final NodeCommands commands;
     private final List<Runnable> companions = new CopyOnWriteArrayList<>();
@@ -67,8 +66,7 @@ public final class LiveFeed implements ClusterFeed {
         this.admission = admission;
         this.turnedAway = turnedAway;
         this.host = host;
-        this.renamable = new RenamableClient(history.record(journal.observe(house), settings.bidder()));
-        this.house = renamable.house();
+        this.house = new RenamableClient(history.record(journal.observe(house), settings.bidder()));
         this.localNodes = localNodes;
         this.commands = new LiveCommands(house, console, localNodes, buffer);
         closeWith(console::close);
@@ -164,7 +162,7 @@ public final class LiveFeed implements ClusterFeed {
             return;
         }
         try {
-            renamable.switchTo(history.record(journal.observe(client(locate(next), next, admission)), bidder), !bidder.equals(settings.bidder()));
+            house.switchTo(history.record(journal.observe(client(locate(next), next, admission)), bidder), !bidder.equals(settings.bidder()));
         } catch (IOException e) {
             throw new UncheckedIOException("the new name could not be used: " + e.getMessage(), e);
         }

@@ -1,25 +1,28 @@
 package org.gavel.desktop.feed;
 
-import java.lang.reflect.Proxy;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.protocol.client.AuctionHistories;
-import org.gavel.protocol.client.AuctionListener;
+import org.gavel.node.client.RefusingHouse;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.LogPage;
+import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.wire.InjectedFault;
 
 /**
  * A feed that refuses every command and gives the reason. It is the base of a replay and of a feed that could not be
  * opened.
  */
-public abstract class ReadOnlyFeed implements ClusterFeed {
+public abstract class ReadOnlyFeed implements ClusterFeed, NodeCommands {
     protected final FeedBuffer buffer = new FeedBuffer();
     private final String why;
     private final AuctionHouse house;
 
     protected ReadOnlyFeed(String why) {
         this.why = why;
-        house = refusing(AuctionHouse.class, why);
+        house = new RefusingHouse(why);
     }
 
     /** Returns the reason for refusing commands. After an error, it includes the remedy. */
@@ -34,7 +37,7 @@ public abstract class ReadOnlyFeed implements ClusterFeed {
 
     @Override
     public NodeCommands nodes() {
-        return refusing(NodeCommands.class, why);
+        return this;
     }
 
     @Override
@@ -47,26 +50,67 @@ public abstract class ReadOnlyFeed implements ClusterFeed {
         // This feed holds no resources.
     }
 
-    /**
-     * Returns an implementation of the interface in which every request fails and every listener is ended at once. A
-     * proxy is used so that methods added to the interface are refused without a change here.
-     */
-    private static <T> T refusing(Class<T> type, String why) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    if (method.getDeclaringClass() == Object.class) {
-                        return method.invoke(why, arguments);
-                    }
-                    if (method.getReturnType() == CompletableFuture.class) {
-                        return CompletableFuture.failedFuture(new RefusedException(why));
-                    }
-                    if (method.getReturnType() == AuctionHistories.class) {
-                        return refusing(AuctionHistories.class, why);
-                    }
-                    if (method.getName().equals("watch")) {
-                        ((AuctionListener) arguments[1]).onEnd(new RefusedException(why));
-                    }
-                    return method.getReturnType() == Optional.class ? Optional.of(why) : null;
-                }));
+    @Override
+    public CompletableFuture<AuctionLog> readLog(NodeStatus auctioneer) {
+        return refusal();
+    }
+
+    @Override
+    public CompletableFuture<LogPage> readPage(NodeStatus node, LogPage.Query query) {
+        return refusal();
+    }
+
+    @Override
+    public CompletableFuture<Void> kill(Uid node) {
+        return refusal();
+    }
+
+    @Override
+    public CompletableFuture<Void> inject(Map<Uid, InjectedFault> plan) {
+        return refusal();
+    }
+
+    @Override
+    public CompletableFuture<Void> healAll() {
+        return refusal();
+    }
+
+    @Override
+    public CompletableFuture<Void> forget(Uid node) {
+        return refusal();
+    }
+
+    @Override
+    public CompletableFuture<Uid> startNode() {
+        return refusal();
+    }
+
+    @Override
+    public CompletableFuture<Void> restart(Uid node) {
+        return refusal();
+    }
+
+    @Override
+    public CompletableFuture<Void> cutPower() {
+        return refusal();
+    }
+
+    @Override
+    public Optional<String> whyNoPowerCut() {
+        return Optional.of(why);
+    }
+
+    @Override
+    public Optional<String> whyNoStart() {
+        return Optional.of(why);
+    }
+
+    @Override
+    public Optional<String> whyNoRestart(Uid node) {
+        return Optional.of(why);
+    }
+
+    private <T> CompletableFuture<T> refusal() {
+        return CompletableFuture.failedFuture(new RefusedException(why));
     }
 }

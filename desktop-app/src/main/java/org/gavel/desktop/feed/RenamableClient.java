@@ -1,14 +1,14 @@
 package org.gavel.desktop.feed;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
+import org.gavel.protocol.identity.Uid;
 
 /**
  * The client of a bidder who may change their name. Watched auctions stay watched, and requests in flight still get
@@ -18,15 +18,25 @@ import org.gavel.node.client.AuctionHouse;
  * first one for following auctions, the newest one for commands, and the previous one for answers that are still due. A
  * client shows the maxima of its own bidder, so no bidder follows an auction through another's client.
  */
-final class RenamableClient {
+final class RenamableClient implements AuctionHouse {
     /** These calls do not depend on the bidder. */
-    private static final Set<String> QUERIES =
-            Set.of("list", "status", "webDirectory", "currentWebDirectory", "checkIn", "announceWebAddress");
+    private static final Set<Class<?>> QUERIES = Set.of(
+            HouseCall.ListItems.class,
+            HouseCall.ReadStatus.class,
+            HouseCall.ReadDirectory.class,
+            HouseCall.ReadCurrentDirectory.class,
+            HouseCall.CheckIn.class,
+            HouseCall.AnnounceWebAddress.class);
     /** These calls follow an auction. All remaining calls are commands. */
-    private static final Set<String> WATCHES = Set.of("watch", "quote", "sale", "histories");
+    private static final Set<Class<?>> WATCHES = Set.of(
+            HouseCall.Watch.class,
+            HouseCall.ReadQuote.class,
+            HouseCall.ReadSale.class,
+            HouseCall.ReadHistory.class,
+            HouseCall.PreviewRemoval.class,
+            HouseCall.PreviewUndo.class,
+            HouseCall.ReportLate.class);
 
-    private final AuctionHouse house = (AuctionHouse) Proxy.newProxyInstance(
-            AuctionHouse.class.getClassLoader(), new Class<?>[] {AuctionHouse.class}, this::forward);
     private final AuctionHouse queryClient;
     private volatile AuctionHouse commandClient;
     private AuctionHouse previousClient;
@@ -61,30 +71,21 @@ final class RenamableClient {
         return all;
     }
 
-    /** Returns the client that passes each call to the one that is in charge of it at that time. */
-    AuctionHouse house() {
-        return house;
+    @Override
+    public <T> CompletableFuture<T> call(HouseCall<T> call) {
+        if (QUERIES.contains(call.getClass())) {
+            return queryClient.call(call);
+        }
+        return (WATCHES.contains(call.getClass()) ? watchClient : commandClient).call(call);
     }
 
-    synchronized void close() {
+    @Override
+    public Uid bidderId() {
+        return commandClient.bidderId();
+    }
+
+    @Override
+    public synchronized void close() {
         clients().forEach(AuctionHouse::close);
-    }
-
-    private Object forward(Object proxy, Method method, Object[] arguments) throws Throwable {
-        String name = method.getName();
-        if (name.equals("close")) {
-            close();
-            return null;
-        }
-        if (method.getDeclaringClass() == Object.class) {
-            return name.equals("equals") ? proxy == arguments[0] : method.invoke(this, arguments);
-        }
-        AuctionHouse client =
-                QUERIES.contains(name) ? queryClient : WATCHES.contains(name) ? watchClient : commandClient;
-        try {
-            return method.invoke(client, arguments);
-        } catch (InvocationTargetException e) {
-            throw e.getCause();
-        }
     }
 }

@@ -1,9 +1,5 @@
 package org.gavel.desktop.feed;
 
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,43 +9,37 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.protocol.client.AuctionHistories;
-import org.gavel.protocol.client.AuctionListener;
+import org.gavel.node.client.Caller;
+import org.gavel.node.client.HouseCall;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.identity.Uid;
 
-/** Turns the app's calls into actions that a replay can repeat. Only the run on show answers the caller. */
-final class SimulatedCalls {
-    private static final String BID = "You sent a bid.";
+/**
+ * The app's client of a simulation. It turns calls into actions that a replay can repeat. Only the run on show answers
+ * the caller.
+ */
+final class SimulatedCalls implements AuctionHouse {
     /** These calls of the client are steps of their own. The app makes most of the others by itself. */
-    private static final Map<String, String> COMMANDS = Map.of(
-            "bid",
-            BID,
-            "bidMaximum",
-            BID,
-            "buyNow",
-            BID,
-            "say",
-            "You sent a command to the auctioneer.",
-            "start",
-            "You asked for an auction.",
-            "startSale",
-            "You asked for a sale.",
-            "forget",
-            "You asked the ring to forget a node.");
+    private static final Map<Class<?>, String> COMMANDS = Map.of(
+            HouseCall.Bid.class, "You sent a bid.",
+            HouseCall.Say.class, "You sent a command to the auctioneer.",
+            HouseCall.Start.class, "You asked for an auction.",
+            HouseCall.StartSale.class, "You asked for a sale.",
+            HouseCall.Forget.class, "You asked the ring to forget a node.");
 
     private final Executor thread;
     private final SteppedRun steps;
-    private final Set<Call<?>> waiting = new LinkedHashSet<>();
+    private final Supplier<Uid> bidder;
+    private final Set<Pending<?>> waiting = new LinkedHashSet<>();
 
-    private final class Call<T> {
+    private final class Pending<T> {
         private final String sentence;
         private final Function<SimulatedRun, CompletableFuture<T>> work;
         private final CompletableFuture<T> answer;
 
-        Call(String sentence, Function<SimulatedRun, CompletableFuture<T>> work, CompletableFuture<T> answer) {
+        Pending(String sentence, Function<SimulatedRun, CompletableFuture<T>> work, CompletableFuture<T> answer) {
             this.answer = answer;
             this.sentence = sentence;
             this.work = work;
@@ -87,9 +77,10 @@ final class SimulatedCalls {
         }
     }
 
-    SimulatedCalls(Executor thread, SteppedRun steps) {
+    SimulatedCalls(Executor thread, SteppedRun steps, Supplier<Uid> bidder) {
         this.thread = thread;
         this.steps = steps;
+        this.bidder = bidder;
     }
 
     /**
@@ -101,7 +92,7 @@ final class SimulatedCalls {
             Function<SimulatedRun, String> sentence, Function<SimulatedRun, CompletableFuture<T>> work) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         try {
-            thread.execute(() -> new Call<>(sentence.apply(steps.run()), work, answer).start());
+            thread.execute(() -> new Pending<>(sentence.apply(steps.run()), work, answer).start());
         } catch (RejectedExecutionException e) {
             answer.completeExceptionally(new RefusedException(SimulatedFeed.ENDED));
         }
@@ -110,7 +101,7 @@ final class SimulatedCalls {
 
     /** Settles the calls that a step back has undone: a command fails, and a query is made again. */
     void afterBack() {
-        for (Call<?> call : List.copyOf(waiting)) {
+        for (Pending<?> call : List.copyOf(waiting)) {
             if (steps.run().openCalls().contains(call.answer)) {
                 continue;
             }
@@ -122,30 +113,50 @@ final class SimulatedCalls {
         }
     }
 
-    /** Returns a client that any thread may call. */
-    AuctionHouse house(Supplier<Uid> bidder) {
-        AuctionHistories histories = proxy(
-                AuctionHistories.class,
-                (self, method, arguments) -> forward(run -> run.house().histories(), method, arguments));
-        return proxy(AuctionHouse.class, (self, method, arguments) -> switch (method.getName()) {
-            case "bidderId" -> bidder.get();
-            case "histories" -> histories;
-            case "watch" -> {
-                watch((String) arguments[0], (AuctionListener) arguments[1]);
-                yield null;
-            }
-            default -> forward(SimulatedRun::house, method, arguments);
-        });
+    @Override
+    public <T> CompletableFuture<T> call(HouseCall<T> call) {
+        if (call instanceof HouseCall.Watch watch) {
+            beginWatch(watch);
+            return CompletableFuture.completedFuture(null);
+        }
+        return call(run -> COMMANDS.getOrDefault(call.getClass(), ""), run -> houseIn(run)
+                .call(call));
     }
 
-    private void watch(String auctionId, AuctionListener listener) {
+    @Override
+    public Uid bidderId() {
+        return bidder.get();
+    }
+
+    @Override
+    public void close() {
+        call(run -> "", run -> CompletableFuture.runAsync(run.house()::close, Runnable::run));
+    }
+
+    /** A run that is not on show must not report to the screens, and a failing call must not end the simulation. */
+    private <T> CompletableFuture<T> callIn(SimulatedRun run, HouseCall<T> call) {
+        AuctionHouse house = run.house();
+        Caller target = run == steps.run()
+                ? house
+                : new WrappedHouse(house)
+                        .on(
+                                HouseCall.Join.class,
+                                join -> house.join(join.auctionId(), new ReplayedWatch(join.listener())));
+        try {
+            return target.call(call);
+        } catch (RuntimeException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    private void beginWatch(HouseCall.Watch watch) {
         try {
             thread.execute(() -> {
-                ReplayedWatch replayed = steps.run().replayedWatches().remove(auctionId);
+                ReplayedWatch replayed = steps.run().replayedWatches().remove(watch.auctionId());
                 if (replayed == null) {
-                    steps.perform(run -> watchIn(run, auctionId, listener));
+                    steps.perform(run -> watchIn(run, watch));
                 } else {
-                    replayed.handOver(listener);
+                    replayed.handOver(watch.listener());
                 }
             });
         } catch (RejectedExecutionException e) {
@@ -153,59 +164,13 @@ final class SimulatedCalls {
         }
     }
 
-    private void watchIn(SimulatedRun run, String auctionId, AuctionListener listener) {
+    private void watchIn(SimulatedRun run, HouseCall.Watch watch) {
         if (run == steps.run()) {
-            run.house().watch(auctionId, listener);
+            run.house().call(watch);
         } else {
-            ReplayedWatch replayed = new ReplayedWatch(listener);
-            run.replayedWatches().put(auctionId, replayed);
-            run.house().watch(auctionId, replayed);
+            ReplayedWatch replayed = new ReplayedWatch(watch.listener());
+            run.replayedWatches().put(watch.auctionId(), replayed);
+            run.house().watch(watch.auctionId(), replayed);
         }
-    }
-
-    private <T> T proxy(Class<T> type, InvocationHandler handler) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
-                    if (method.getDeclaringClass() == Object.class) {
-                        return method.getName().equals("equals")
-                                ? self == arguments[0]
-                                : method.invoke(this, arguments);
-                    }
-                    return handler.invoke(self, method, arguments);
-                }));
-    }
-
-    private CompletableFuture<?> forward(Function<SimulatedRun, Object> target, Method method, Object[] arguments) {
-        return call(
-                run -> COMMANDS.getOrDefault(method.getName(), ""),
-                run -> invoke(target.apply(run), method, run == steps.run() ? arguments : withoutScreens(arguments)));
-    }
-
-    private static CompletableFuture<Object> invoke(Object target, Method method, Object[] arguments) {
-        CompletableFuture<Object> result = new CompletableFuture<>();
-        try {
-            if (method.invoke(target, arguments) instanceof CompletableFuture<?> future) {
-                // A dependent future would wrap the failure, and callers look at its type.
-                future.whenComplete((value, failure) -> {
-                    if (failure == null) {
-                        result.complete(value);
-                    } else {
-                        result.completeExceptionally(failure);
-                    }
-                });
-            } else {
-                result.complete(null);
-            }
-        } catch (ReflectiveOperationException e) {
-            result.completeExceptionally(e.getCause() == null ? e : e.getCause());
-        }
-        return result;
-    }
-
-    private static Object[] withoutScreens(Object[] arguments) {
-        return Stream.ofNullable(arguments)
-                .flatMap(Arrays::stream)
-                .map(each -> each instanceof AuctionListener listener ? new ReplayedWatch(listener) : each)
-                .toArray();
     }
 }

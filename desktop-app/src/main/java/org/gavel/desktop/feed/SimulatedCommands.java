@@ -10,7 +10,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.gavel.desktop.feed.steps.DatagramAction;
 import org.gavel.desktop.feed.steps.DatagramView;
-import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.host.simulation.Faults;
@@ -20,12 +19,10 @@ import org.gavel.protocol.wire.InjectedFault;
 /** Faults, starts and restarts of simulated nodes. What is alive is looked up on the simulation's thread, where the command acts. */
 final class SimulatedCommands implements NodeCommands {
     private final SimulatedCalls calls;
-    private final AuctionHouse house;
     private final Random uids = new Random();
 
-    SimulatedCommands(SimulatedCalls calls, AuctionHouse house) {
+    SimulatedCommands(SimulatedCalls calls) {
         this.calls = calls;
-        this.house = house;
     }
 
     @Override
@@ -61,7 +58,7 @@ final class SimulatedCommands implements NodeCommands {
 
     @Override
     public CompletableFuture<Void> forget(Uid node) {
-        return house.forget(node.toString()).thenApply(info -> null);
+        return calls.forget(node.toString()).thenApply(info -> null);
     }
 
     @Override

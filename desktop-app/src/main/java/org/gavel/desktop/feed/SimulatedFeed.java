@@ -44,7 +44,6 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     private final Runnable backTask = this::goBack;
     private final SteppedRun steps;
     private final SimulatedCalls calls;
-    private final AuctionHouse house;
     private final NodeCommands commands;
     private final Thread thread;
     /** A step holds this lock, so that no frame shows half of it. */
@@ -68,9 +67,8 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         user = first;
         steps = new SteppedRun(() -> new SimulatedRun(seed, nodes, first));
         cluster = world().settings().cluster();
-        calls = new SimulatedCalls(this::post, steps);
-        house = calls.house(() -> user.bidder());
-        commands = new SimulatedCommands(calls, house);
+        calls = new SimulatedCalls(this::post, steps, () -> user.bidder());
+        commands = new SimulatedCommands(calls);
         publish();
         thread = new Thread(this::run, "simulation");
         thread.setDaemon(true);
@@ -132,7 +130,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
 
     @Override
     public AuctionHouse house() {
-        return house;
+        return calls;
     }
 
     @Override

@@ -90,7 +90,7 @@ final class SimulatedRun {
         watcherHost.execute(watcher::start);
 
         ConfinedClient client = userClient();
-        renamable = new RenamableClient(client);
+        renamable = new RenamableClient(journal.observe(client));
         watcherHost.schedule(MARKET_MS, () -> askMarket(client.client()));
     }
 
@@ -115,7 +115,7 @@ final class SimulatedRun {
     }
 
     AuctionHouse house() {
-        return renamable.house();
+        return renamable;
     }
 
     Set<CompletableFuture<?>> openCalls() {
@@ -143,14 +143,14 @@ final class SimulatedRun {
             if (otherBidder) {
                 replayedWatches.clear();
             }
-            renamable.switchTo(userClient(), otherBidder);
+            renamable.switchTo(journal.observe(userClient()), otherBidder);
         }
     }
 
     private ConfinedClient userClient() {
         SimulatedClient client = world.newClient(user.name(), user.bidder());
         client.host().jumpWallClock(user.realClockMs() - client.host().wallClockMs());
-        return journal.observe(new ConfinedClient(Runnable::run, client.client(), SimulatedFeed.ENDED));
+        return new ConfinedClient(Runnable::run, client.client(), SimulatedFeed.ENDED);
     }
 
     CompletableFuture<AuctionLog> readLog(NodeStatus auctioneer) {

@@ -15,6 +15,7 @@ import javafx.scene.Parent;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextInputControl;
+import org.gavel.desktop.feed.AuctionLog;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.FeedMode;
@@ -263,6 +264,11 @@ final class Studio implements AutoCloseable {
         @Override
         public AuctionHouse house() {
             return simulation.house();
+        }
+
+        @Override
+        public CompletableFuture<AuctionLog> readLog(NodeStatus auctioneer) {
+            return simulation.readLog(auctioneer);
         }
 
         @Override

@@ -1,5 +1,7 @@
 package org.gavel.desktop.testing;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,7 +26,9 @@ import org.gavel.desktop.model.event.LocalNetwork;
 import org.gavel.desktop.model.event.UnusedLogs;
 import org.gavel.desktop.shell.FeedSource;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
 import org.gavel.node.client.Waiting;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.ComputerState;
 import org.gavel.node.client.event.EventHealth;
@@ -41,18 +45,14 @@ import org.gavel.node.event.SavedBackup;
 import org.gavel.node.event.SavedEvent;
 import org.gavel.node.server.recovery.RestorableEvent;
 import org.gavel.protocol.auction.SaleAction;
-import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
-import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
-import org.gavel.protocol.client.Continuation;
 import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.DirectoryPage;
@@ -91,10 +91,7 @@ public final class FakeEvent implements EventAccess, FeedSource {
 
     private final Map<String, SaleInfo> sales = new LinkedHashMap<>();
     private final Map<String, AuctionListener> listeners = new HashMap<>();
-    private final AuctionHouse house = FakeDesk.proxy(
-            AuctionHouse.class,
-            (proxy, method, arguments) ->
-                    method.getName().equals("histories") ? new FakeHistories() : answer(method.getName(), arguments));
+    private final AuctionHouse house = fakeClient();
     private volatile FakeFeed feed = FakeFeed.ringOf(0);
     private volatile CompletableFuture<Void> start = CompletableFuture.completedFuture(null);
     private EventProfile profile = EventProfile.NONE;
@@ -281,42 +278,46 @@ public final class FakeEvent implements EventAccess, FeedSource {
         return house;
     }
 
-    private synchronized Object answer(String method, Object[] arguments) {
-        return switch (method) {
-            case "webDirectory", "currentWebDirectory" -> CompletableFuture.completedFuture(directory);
-            case "contacts", "visibleContacts" -> CompletableFuture.completedFuture(new GuestContacts(contacts));
-            case "setContacts" -> {
-                ((Map<?, ?>) arguments[0])
-                        .forEach((paddle, contact) -> contacts.put((Integer) paddle, (GuestContact) contact));
-                yield CompletableFuture.completedFuture(null);
+    private AuctionHouse fakeClient() {
+        WrappedHouse client = FakeCalls.house()
+                .on(HouseCall.ReadDirectory.class, call -> completedFuture(directory))
+                .on(HouseCall.ReadCurrentDirectory.class, call -> completedFuture(directory))
+                .on(HouseCall.ReadContacts.class, call -> completedFuture(new GuestContacts(contacts)))
+                .on(HouseCall.SetContacts.class, call -> runAtOnce(() -> contacts.putAll(call.byPaddle())))
+                .on(HouseCall.ReadLedger.class, call -> completedFuture(books.ledger()))
+                .on(HouseCall.RecordChanges.class, call -> completedFuture(books.append(call)))
+                .on(HouseCall.ChangeEvent.class, call -> runAtOnce(() -> change(call.change())))
+                .on(
+                        HouseCall.StartSale.class,
+                        call -> CompletableFuture.failedFuture(
+                                new RefusedException(
+                                        RefusalCode.NO_IDLE_NODES,
+                                        "an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 0 are free; start more nodes")))
+                .on(HouseCall.ReadStatus.class, call -> completedFuture(market().status()))
+                .on(HouseCall.TakeCensus.class, call -> completedFuture(continuation.census()))
+                .on(HouseCall.ContinueEvent.class, call -> continuation.answer(call.request()))
+                .on(HouseCall.Say.class, say -> {
+                    calls.add(say.saleId() + " " + say.word().action());
+                    return say.word().action() == SaleAction.CLERK ? completedFuture(null) : new CompletableFuture<>();
+                })
+                .on(HouseCall.Watch.class, watch -> {
+                    listeners.put(watch.auctionId(), watch.listener());
+                    watch.listener().onSale(sales.get(watch.auctionId()));
+                    return completedFuture(null);
+                });
+        new FakeHistories().answerFor(client);
+        return new WrappedHouse(client) {
+            @Override
+            public <T> CompletableFuture<T> call(HouseCall<T> call) {
+                synchronized (FakeEvent.this) {
+                    return super.call(call);
+                }
             }
-            case "setCheckInClosed" ->
-                answer("changeEvent", new Object[] {EventChange.SetField.checkInClosed((Boolean) arguments[0])});
-            case "ledger" -> CompletableFuture.completedFuture(books.ledger());
-            case "record" ->
-                CompletableFuture.completedFuture(books.append((Change) arguments[0], (String) arguments[1]));
-            case "changeEvent" -> CompletableFuture.runAsync(() -> change((EventChange) arguments[0]), Runnable::run);
-            case "startSale" ->
-                CompletableFuture.failedFuture(
-                        new RefusedException(
-                                RefusalCode.NO_IDLE_NODES,
-                                "an auction needs at least 3 idle nodes (1 auctioneer and 2 followers), but 0 are free; start more nodes"));
-            case "status" -> CompletableFuture.completedFuture(market().status());
-            case "census" -> CompletableFuture.completedFuture(continuation.census());
-            case "continueEvent" -> continuation.answer((Continuation.Request) arguments[0]);
-            case "say" -> {
-                calls.add(arguments[0] + " " + ((SaleWord) arguments[1]).action());
-                yield ((SaleWord) arguments[1]).action() == SaleAction.CLERK
-                        ? CompletableFuture.completedFuture(null)
-                        : new CompletableFuture<BidResult>();
-            }
-            case "watch" -> {
-                listeners.put((String) arguments[0], (AuctionListener) arguments[1]);
-                ((AuctionListener) arguments[1]).onSale(sales.get(arguments[0]));
-                yield null;
-            }
-            default -> throw new UnsupportedOperationException(method);
         };
+    }
+
+    private static CompletableFuture<Void> runAtOnce(Runnable work) {
+        return CompletableFuture.runAsync(work, Runnable::run);
     }
 
     @Override

@@ -5,16 +5,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.gavel.desktop.feed.AuctionLog;
 import org.gavel.desktop.feed.ClusterFeed;
-import org.gavel.desktop.feed.FailedFeed;
 import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.FeedMode;
-import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.feed.NodeCommands;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.RefusingHouse;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.wire.InjectedFault;
@@ -27,7 +29,7 @@ public final class FakeFeed implements ClusterFeed, NodeCommands {
     public final List<String> introduced = new java.util.concurrent.CopyOnWriteArrayList<>();
     private final FeedBuffer buffer = new FeedBuffer();
     private volatile long nowMs = 1_000_000;
-    private volatile AuctionHouse house = new FailedFeed(new FeedSettings("test", 45_454, "loopback", List.of(), new Uid(7), "", null), "this is a test").house();
+    private volatile AuctionHouse house = new RefusingHouse("this is a test");
     private volatile String whyNoStart = "";
     private volatile String cluster = "test";
     private volatile String whyNoRestart = "It was not started from this window: start it again on its own machine";
@@ -183,6 +185,16 @@ public final class FakeFeed implements ClusterFeed, NodeCommands {
         for (long before = taken; taken == before;) {
             wait();
         }
+    }
+
+    @Override
+    public CompletableFuture<AuctionLog> readLog(NodeStatus auctioneer) {
+        return CompletableFuture.failedFuture(new RefusedException("the app is not connected to a cluster"));
+    }
+
+    @Override
+    public CompletableFuture<LogPage> readPage(NodeStatus node, LogPage.Query query) {
+        return CompletableFuture.failedFuture(new RefusedException("the app is not connected to a cluster"));
     }
 
     @Override

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.gavel.node.client.HouseCall;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.HistoryLine.Person;
 import org.gavel.protocol.auction.HistoryPage;
@@ -12,6 +14,7 @@ import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.auction.RemovalPreview;
 import org.gavel.protocol.auction.history.LateBid;
 import org.gavel.protocol.client.AuctionHistories;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.identity.Uid;
 
 /** Answers every query at once from one list of lines, which a test fills. */
@@ -44,6 +47,14 @@ public final class FakeHistories implements AuctionHistories {
                 Reason.ofText(reason));
     }
 
+    /** Answers a client's calls about histories. */
+    public void answerFor(WrappedHouse client) {
+        client.on(HouseCall.ReadHistory.class, call -> page(call.query()))
+                .on(HouseCall.PreviewRemoval.class, call -> previewRemoval(call.saleId(), call.paddle()))
+                .on(HouseCall.PreviewUndo.class, call -> previewUndo(call.saleId(), call.lot(), call.paddle()))
+                .on(HouseCall.ReportLate.class, call -> reportLate(call.bid()));
+    }
+
     @Override
     public CompletableFuture<HistoryPage> page(HistoryQuery query) {
         queries.add(query);
@@ -70,6 +81,11 @@ public final class FakeHistories implements AuctionHistories {
     @Override
     public CompletableFuture<RemovalPreview> previewRemoval(String saleId, int paddle) {
         return new CompletableFuture<>();
+    }
+
+    @Override
+    public CompletableFuture<RemovalPreview> previewUndo(String saleId, String lot, int paddle) {
+        return CompletableFuture.failedFuture(new RefusedException("the test has no preview"));
     }
 
     @Override

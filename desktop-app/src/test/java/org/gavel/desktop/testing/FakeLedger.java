@@ -1,6 +1,5 @@
 package org.gavel.desktop.testing;
 
-import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Amount;
@@ -77,14 +77,15 @@ public final class FakeLedger {
     }
 
     public AuctionHouse house() {
-        return (AuctionHouse) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {AuctionHouse.class},
-                (proxy, method, arguments) -> switch (method.getName()) {
-                    case "ledger" -> later(this::ledger);
-                    case "record" -> later(() -> append((Change) arguments[0], (String) arguments[1]));
-                    default -> throw new UnsupportedOperationException(method.getName());
-                });
+        return FakeCalls.house()
+                .on(HouseCall.ReadLedger.class, call -> later(this::ledger))
+                .on(HouseCall.RecordChanges.class, call -> later(() -> append(call)));
+    }
+
+    /** Appends a call's entries at once. */
+    public Ledger append(HouseCall.RecordChanges call) {
+        call.changes().forEach(change -> append(change, call.reason()));
+        return ledger();
     }
 
     private CompletableFuture<Ledger> later(Supplier<Ledger> work) {

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
+import org.gavel.node.client.RefusingHouse;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionInfo;
@@ -21,17 +23,18 @@ import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.Quote;
-import org.gavel.protocol.client.StartRequest;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.client.requests.UnknownId;
 import org.gavel.protocol.ledger.Ledger;
 
 /** Answers at once what a test put there, and notes what it was asked. */
-public final class FakeAuctionHouse implements AuctionHouse {
+public final class FakeAuctionHouse extends WrappedHouse {
     static final NodeInfo AMBER = new NodeInfo("00000000000000a1", "amber", "127.0.0.1:4711", "active", "lamp-3", 7, 140);
     List<SurvivingReplica> survivors = List.of();
     static final NodeInfo BIRCH = new NodeInfo("b200000000000000", "birch", "127.0.0.1:4712", "inm", null, 8, 0);
+    private static final String NO_SALES = "this cluster has only a single auction";
 
     public final List<String> asked = new ArrayList<>();
     public ClientException failure;
@@ -50,6 +53,26 @@ public final class FakeAuctionHouse implements AuctionHouse {
     /** Only lamp-3 is known. */
     public boolean unknownAuctions;
 
+    FakeAuctionHouse() {
+        super(new RefusingHouse(NO_SALES));
+        on(HouseCall.ReadLedger.class, call -> CompletableFuture.completedFuture(Ledger.EMPTY));
+        on(HouseCall.ReadTitle.class, call -> CompletableFuture.completedFuture(Ledger.EMPTY.title()));
+        on(HouseCall.ListItems.class, call -> answer("list", new AuctionList(List.of(new ItemInfo("lamp", "Brass lamp", null, 4_000, 500, null)), auctions, null)));
+        on(HouseCall.ReadStatus.class, call -> answer("status", new ClusterStatus("gavel", "1.3", BIRCH.uid(), List.of(BIRCH, AMBER), auctions, null)));
+        on(HouseCall.Start.class, call -> answer("start " + call.request(), new StartResult("lamp-3", 4, "127.0.0.1:4711", AMBER.uid())));
+        on(HouseCall.Join.class, call -> answerJoin(call.auctionId(), call.listener()));
+        on(HouseCall.Watch.class, call -> answer("watch " + call.auctionId(), null));
+        on(HouseCall.ReadQuote.class, call -> CompletableFuture.completedFuture(quote));
+        on(HouseCall.Bid.class, call -> answerBid(call.auctionId(), call.amountCents(), call.note()));
+        on(HouseCall.Say.class, call -> answerSay(call.saleId(), call.word()));
+        on(HouseCall.Leave.class, call -> answer("leave " + call.auctionId(), new LeaveResult(call.auctionId(), 9)));
+        on(HouseCall.InjectFault.class, call -> answer(call.fault() + " " + call.node() + " " + call.forMs(), AMBER));
+        on(HouseCall.Forget.class, call -> answer("forget " + call.node(), AMBER));
+        on(HouseCall.FindSurvivors.class, call -> CompletableFuture.completedFuture(survivors));
+        on(HouseCall.Recover.class, call -> answer("recover " + call.replica().auctionId(), null));
+        on(HouseCall.Release.class, call -> answer("release " + call.itemId(), null));
+    }
+
     private <T> CompletableFuture<T> answer(String question, T answer) {
         asked.add(question);
         Matcher auction = Pattern.compile("(?:bid|leave|join) (.*?)(?: \\d+ null)?").matcher(question);
@@ -59,32 +82,11 @@ public final class FakeAuctionHouse implements AuctionHouse {
         return failure == null ? CompletableFuture.completedFuture(answer) : CompletableFuture.failedFuture(failure);
     }
 
-    @Override
-    public CompletableFuture<Ledger> ledger() {
-        return CompletableFuture.completedFuture(Ledger.EMPTY);
-    }
-
-    @Override
-    public CompletableFuture<AuctionList> list() {
-        return answer("list", new AuctionList(List.of(new ItemInfo("lamp", "Brass lamp", null, 4_000, 500, null)), auctions, null));
-    }
-
     private static AuctionInfo auction() {
         return new AuctionInfo("lamp-3", 4, "lamp", "Banker's lamp", "running", AMBER.uid(), List.of(BIRCH.uid()), 12_500, "mika", 3, 42_000, "no tolerance: 1 + 1");
     }
 
-    @Override
-    public CompletableFuture<ClusterStatus> status() {
-        return answer("status", new ClusterStatus("gavel", "1.3", BIRCH.uid(), List.of(BIRCH, AMBER), auctions, null));
-    }
-
-    @Override
-    public CompletableFuture<StartResult> start(StartRequest request) {
-        return answer("start " + request, new StartResult("lamp-3", 4, "127.0.0.1:4711", AMBER.uid()));
-    }
-
-    @Override
-    public CompletableFuture<JoinResult> join(String auctionId, AuctionListener listener) {
+    private CompletableFuture<JoinResult> answerJoin(String auctionId, AuctionListener listener) {
         CompletableFuture<JoinResult> answer = answer("join " + auctionId, new JoinResult(auctionId, 2, false));
         if (!answer.isCompletedExceptionally()) {
             events.forEach(listener::onEvent);
@@ -98,57 +100,15 @@ public final class FakeAuctionHouse implements AuctionHouse {
         return answer;
     }
 
-    @Override
-    public void watch(String auctionId, AuctionListener listener) {
-        asked.add("watch " + auctionId);
-    }
-
-    @Override
-    public CompletableFuture<Quote> quote(String auctionId) {
-        return CompletableFuture.completedFuture(quote);
-    }
-
-    @Override
-    public CompletableFuture<BidResult> bid(String auctionId, long amountCents, String note) {
+    private CompletableFuture<BidResult> answerBid(String auctionId, long amountCents, String note) {
         CompletableFuture<BidResult> answer = answer("bid " + auctionId + " " + amountCents + " " + note, new BidResult(7, Outcome.of(bidOutcome)));
         return lateAnswer == null ? answer : lateAnswer;
     }
 
     /** Takes a single item's bid that names its currency. */
-    @Override
-    public CompletableFuture<BidResult> say(String auctionId, SaleWord word) {
-        return word.namedCurrency().isEmpty() ? AuctionHouse.super.say(auctionId, word)
-            : bid(auctionId, word.amountCents(), (word.text().isEmpty() ? null : word.text()) + " in " + word.namedCurrency());
-    }
-
-    @Override
-    public CompletableFuture<LeaveResult> leave(String auctionId) {
-        return answer("leave " + auctionId, new LeaveResult(auctionId, 9));
-    }
-
-    @Override
-    public CompletableFuture<NodeInfo> fault(String node, String fault, long forMs) {
-        return answer(fault + " " + node + " " + forMs, AMBER);
-    }
-
-    @Override
-    public CompletableFuture<NodeInfo> forget(String node) {
-        return answer("forget " + node, AMBER);
-    }
-
-    @Override
-    public CompletableFuture<List<SurvivingReplica>> survivingReplicas() {
-        return CompletableFuture.completedFuture(survivors);
-    }
-
-    @Override
-    public CompletableFuture<Void> recover(SurvivingReplica replica) {
-        return answer("recover " + replica.auctionId(), null);
-    }
-
-    @Override
-    public CompletableFuture<Void> release(String itemId) {
-        return answer("release " + itemId, null);
+    private CompletableFuture<BidResult> answerSay(String auctionId, SaleWord word) {
+        return word.namedCurrency().isEmpty() ? CompletableFuture.failedFuture(new RefusedException(NO_SALES))
+            : answerBid(auctionId, word.amountCents(), (word.text().isEmpty() ? null : word.text()) + " in " + word.namedCurrency());
     }
 
     @Override

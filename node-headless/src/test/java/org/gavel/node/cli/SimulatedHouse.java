@@ -1,8 +1,5 @@
 package org.gavel.node.cli;
 
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -13,13 +10,15 @@ import org.gavel.node.cli.options.ClientOptions;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.client.ConsoleAccess;
+import org.gavel.node.client.HouseCall;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.AuctionEvent;
-import org.gavel.protocol.client.AuctionHistories;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.ClientSettings;
+import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.faults.FaultConsole;
 import org.gavel.protocol.host.simulation.SimulatedHost;
@@ -56,15 +55,6 @@ public final class SimulatedHouse {
         }
     }
 
-    private Object waitingFor(AuctionHistories histories) {
-        return Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {AuctionHistories.class}, (proxy, method, arguments) -> {
-                    CompletableFuture<?> answer = (CompletableFuture<?>) method.invoke(histories, arguments);
-                    runUntil(answer::isDone);
-                    return answer;
-                });
-    }
-
     /** Opens a new session for the named bidder, as a separate process would. */
     public AuctionHouse open(ClientOptions options) {
         SimulatedClient client = world.newClient(
@@ -73,28 +63,25 @@ public final class SimulatedHouse {
         client.host().jumpWallClock(System.currentTimeMillis() - client.host().wallClockMs());
         onOpen.accept(client);
         ConfinedClient house = new ConfinedClient(Runnable::run, client.client(), "this client is closed");
-        InvocationHandler waiting = (proxy, method, arguments) -> {
-            EndListener ending =
-                    method.getName().equals("join") ? new EndListener((AuctionListener) arguments[1]) : null;
-            try {
-                Object answer = method.invoke(house, ending == null ? arguments : new Object[] {arguments[0], ending});
-                if (answer instanceof CompletableFuture<?> future) {
-                    runUntil(() ->
-                            future.isDone() && (ending == null || ending.ended || future.isCompletedExceptionally()));
-                }
-                if (answer instanceof AuctionHistories histories) {
-                    return waitingFor(histories);
-                }
-                if (method.getName().equals("close")) {
-                    client.host().crash(); // the command's process exits
-                }
+        return new WrappedHouse(house) {
+            @Override
+            public <T> CompletableFuture<T> call(HouseCall<T> call) {
+                CompletableFuture<T> answer = super.call(call);
+                runUntil(answer::isDone);
                 return answer;
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
             }
-        };
-        return (AuctionHouse)
-                Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {AuctionHouse.class}, waiting);
+
+            @Override
+            public void close() {
+                super.close();
+                client.host().crash(); // The command's process exits.
+            }
+        }.on(HouseCall.Join.class, join -> {
+            EndListener ending = new EndListener(join.listener());
+            CompletableFuture<JoinResult> joined = house.join(join.auctionId(), ending);
+            runUntil(() -> ending.ended || joined.isCompletedExceptionally());
+            return joined;
+        });
     }
 
     /** Opens a fault console, as a separate process would. */

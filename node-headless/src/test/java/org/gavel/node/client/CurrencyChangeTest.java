@@ -2,9 +2,7 @@ package org.gavel.node.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Proxy;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.ClusterStatus;
@@ -25,15 +23,14 @@ class CurrencyChangeTest {
     void shouldChangeOnlyIfASingleAuctionIsKnownToHaveNoBids(String state, long bids, long leftMs, String outcome) {
         var unfinished = new SaleResult("lamp-1", "Lamp", "€", 0, true, false, List.of(), List.of());
         var lamp = new AuctionInfo("lamp-1", 2, "lamp", "Lamp", state, null, List.of(), 0, null, bids, leftMs, null);
-        Map<String, Object> answers = Map.of(
-                "ledger",
-                Ledger.of(List.of(unfinished), List.of()),
-                "status",
-                new ClusterStatus("fair", "", "", List.of(), List.of(lamp), null));
-        var house = (AuctionHouse) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {AuctionHouse.class},
-                (proxy, method, arguments) -> CompletableFuture.completedFuture(answers.get(method.getName())));
+        var house = new WrappedHouse(new RefusingHouse("the test does not expect this call"))
+                .on(
+                        HouseCall.ReadLedger.class,
+                        call -> CompletableFuture.completedFuture(Ledger.of(List.of(unfinished), List.of())))
+                .on(
+                        HouseCall.ReadStatus.class,
+                        call -> CompletableFuture.completedFuture(
+                                new ClusterStatus("fair", "", "", List.of(), List.of(lamp), null)));
 
         assertThat(CurrencyChange.ofSales(house, "€", "CHF")
                         .thenApply(done -> "changed without a refusal")

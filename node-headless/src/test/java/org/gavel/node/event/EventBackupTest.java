@@ -27,7 +27,6 @@ import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
-import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.EventSnapshot;
@@ -91,7 +90,7 @@ class EventBackupTest {
     }
 
     private static CompletableFuture<EventSnapshot> backUp(Laptop laptop) {
-        return ((ConfinedClient) laptop.concurrentClient("")).call(AuctionClient::eventSnapshot);
+        return laptop.concurrentClient("").eventSnapshot();
     }
 
     /** Replaces the event with one that continues the backup, and returns its only computer. */
@@ -580,7 +579,7 @@ class EventBackupTest {
         world.run(10_000);
         SimulatedClient client = world.newClient("Robin", new Uid(1));
         CompletableFuture<EventSnapshot> backup =
-                new ConfinedClient(client.host(), client.client(), "closed").call(AuctionClient::eventSnapshot);
+                new ConfinedClient(client.host(), client.client(), "closed").eventSnapshot();
         world.runUntil(backup::isDone, SimulatedEvent.PATIENCE_MS);
 
         assertThatThrownBy(() -> backup.getNow(null))

@@ -2,7 +2,6 @@ package org.gavel.node.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -11,6 +10,8 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.Collectors;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConfinedClient;
+import org.gavel.node.client.HouseCall;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.node.client.event.ComputerRemoval;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Enrolment;
@@ -119,12 +120,12 @@ final class SimulatedEvent {
 
         /** Opens a client whose futures are complete when they are returned. */
         AuctionHouse client(String name) {
-            AuctionHouse confined = concurrentClient(name);
-            return (AuctionHouse) Proxy.newProxyInstance(
-                    getClass().getClassLoader(), new Class<?>[] {AuctionHouse.class}, (proxy, method, arguments) -> {
-                        Object result = method.invoke(confined, arguments);
-                        return result instanceof CompletableFuture<?> call ? SimulatedEvent.this.await(call) : result;
-                    });
+            return new WrappedHouse(concurrentClient(name)) {
+                @Override
+                public <T> CompletableFuture<T> call(HouseCall<T> call) {
+                    return SimulatedEvent.this.await(super.call(call));
+                }
+            };
         }
 
         SimulatedNode process() {

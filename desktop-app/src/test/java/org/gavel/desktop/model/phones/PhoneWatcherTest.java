@@ -2,7 +2,6 @@ package org.gavel.desktop.model.phones;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Proxy;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -10,8 +9,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.model.phones.PhoneStatus.State;
+import org.gavel.desktop.testing.FakeCalls;
 import org.gavel.desktop.testing.FakeFeed;
-import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.WebAddress;
@@ -31,10 +31,7 @@ class PhoneWatcherTest {
 
     @BeforeEach
     void connect() {
-        feed.house((AuctionHouse) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {AuctionHouse.class},
-                (proxy, method, arguments) -> answer));
+        feed.house(FakeCalls.house().on(HouseCall.ReadDirectory.class, call -> answer));
     }
 
     private CompletableFuture<Optional<WebLinks>> probe(WebDirectory directory) {

@@ -6,26 +6,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.gavel.desktop.testing.FakeHistories;
-import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
+import org.gavel.node.client.RefusingHouse;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.client.AuctionHistories;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemEdit;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.ItemQuery;
-import org.gavel.protocol.client.JoinResult;
-import org.gavel.protocol.client.LeaveResult;
 import org.gavel.protocol.client.NewItem;
-import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
 
 /** A house that notes what it is asked, and answers when the test says so. */
-final class FakeHouse implements AuctionHouse {
+final class FakeHouse extends WrappedHouse {
     /** A bid that waits for its answer. */
     record Bid(String auctionId, long amountCents, CompletableFuture<BidResult> answer) { }
 
@@ -56,103 +53,37 @@ final class FakeHouse implements AuctionHouse {
     final Map<String, AuctionListener> listeners = new ConcurrentHashMap<>();
     final FakeHistories histories = new FakeHistories();
 
-    @Override
-    public AuctionHistories histories() {
-        return histories;
+    FakeHouse() {
+        super(new RefusingHouse("this cluster has only auctions and items"));
+        histories.answerFor(this);
+        on(HouseCall.Start.class, call -> note(starts, new Start(call.request(), new CompletableFuture<>())).answer);
+        on(HouseCall.StartSale.class, call -> note(sales, new Opened(call.request(), new CompletableFuture<>())).answer);
+        on(HouseCall.Bid.class, call -> note(bids, new Bid(call.auctionId(), call.amountCents(), new CompletableFuture<>())).answer);
+        on(HouseCall.Say.class, call -> note(said, new Said(call.saleId(), call.word(), new CompletableFuture<>())).answer);
+        on(HouseCall.ListItems.class, call -> note(searches, new Search(call.query(), new CompletableFuture<>())).answer);
+        on(HouseCall.AddItem.class, call -> note(additions, new Addition(call.item(), new CompletableFuture<>())).answer);
+        on(HouseCall.RemoveItem.class, call -> removals.computeIfAbsent(call.itemId(), id -> new CompletableFuture<>()));
+        on(HouseCall.EditItem.class, call -> {
+            edits.put(call.itemId(), call.edit());
+            return CompletableFuture.completedFuture(null);
+        });
+        on(HouseCall.Watch.class, call -> {
+            listeners.put(call.auctionId(), ScriptedAuction.around(call.listener()));
+            return CompletableFuture.completedFuture(null);
+        });
+        on(HouseCall.Release.class, call -> {
+            released.add(call.itemId());
+            return new CompletableFuture<>();
+        });
+        on(HouseCall.ReadStatus.class, call -> new CompletableFuture<>());
+        on(HouseCall.Join.class, call -> new CompletableFuture<>());
+        on(HouseCall.Leave.class, call -> new CompletableFuture<>());
+        on(HouseCall.FindSurvivors.class, call -> CompletableFuture.completedFuture(List.of()));
     }
 
-    @Override
-    public CompletableFuture<StartResult> start(StartRequest request) {
-        Start start = new Start(request, new CompletableFuture<>());
-        starts.add(start);
-        return start.answer;
-    }
-
-    @Override
-    public void watch(String auctionId, AuctionListener listener) {
-        listeners.put(auctionId, ScriptedAuction.around(listener));
-    }
-
-    @Override
-    public CompletableFuture<BidResult> bid(String auctionId, long amountCents, String note) {
-        Bid bid = new Bid(auctionId, amountCents, new CompletableFuture<>());
-        bids.add(bid);
-        return bid.answer;
-    }
-
-    @Override
-    public CompletableFuture<StartResult> startSale(SaleRequest request) {
-        Opened one = new Opened(request, new CompletableFuture<>());
-        sales.add(one);
-        return one.answer;
-    }
-
-    @Override
-    public CompletableFuture<BidResult> say(String saleId, SaleWord word) {
-        Said one = new Said(saleId, word, new CompletableFuture<>());
-        said.add(one);
-        return one.answer;
-    }
-
-    @Override
-    public CompletableFuture<AuctionList> list() {
-        return new CompletableFuture<>();
-    }
-
-    @Override
-    public CompletableFuture<AuctionList> list(ItemQuery query) {
-        Search search = new Search(query, new CompletableFuture<>());
-        searches.add(search);
-        return search.answer;
-    }
-
-    @Override
-    public CompletableFuture<ItemInfo> addItem(NewItem item) {
-        Addition addition = new Addition(item, new CompletableFuture<>());
-        additions.add(addition);
-        return addition.answer;
-    }
-
-    @Override
-    public CompletableFuture<Void> editItem(String itemId, ItemEdit edit) {
-        edits.put(itemId, edit);
-        return CompletableFuture.completedFuture(null);
-    }
-
-    @Override
-    public CompletableFuture<Void> removeItem(String itemId) {
-        return removals.computeIfAbsent(itemId, id -> new CompletableFuture<>());
-    }
-
-    @Override
-    public CompletableFuture<ClusterStatus> status() {
-        return new CompletableFuture<>();
-    }
-
-    @Override
-    public CompletableFuture<JoinResult> join(String auctionId, AuctionListener listener) {
-        return new CompletableFuture<>();
-    }
-
-    @Override
-    public CompletableFuture<LeaveResult> leave(String auctionId) {
-        return new CompletableFuture<>();
-    }
-
-    @Override
-    public CompletableFuture<NodeInfo> fault(String node, String fault, long forMs) {
-        return new CompletableFuture<>();
-    }
-
-    @Override
-    public CompletableFuture<NodeInfo> forget(String node) {
-        return new CompletableFuture<>();
-    }
-
-    @Override
-    public CompletableFuture<Void> release(String itemId) {
-        released.add(itemId);
-        return new CompletableFuture<>();
+    private static <T> T note(List<T> requests, T request) {
+        requests.add(request);
+        return request;
     }
 
     @Override

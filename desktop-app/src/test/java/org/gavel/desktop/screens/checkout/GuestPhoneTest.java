@@ -1,7 +1,6 @@
 package org.gavel.desktop.screens.checkout;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -17,7 +16,9 @@ import org.gavel.desktop.testing.FakeDesk;
 import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.protocol.client.RefusedException;
+import org.gavel.node.client.HouseCall;
+import org.gavel.node.client.RefusingHouse;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.web.ShortCode;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,16 +31,14 @@ class GuestPhoneTest {
     private final Ledger ledger =
             new FakeLedger(FakeLedger.sale("fair-1", "", FakeLedger.sold("fair-1", "6", 47, "Joker", 20_00))).ledger();
     private final List<Object> blockRequests = new ArrayList<>();
-    private final AuctionHouse house =
-            FakeDesk.proxy(AuctionHouse.class, (proxy, method, arguments) -> switch (method.getName()) {
-                case "block" -> {
-                    blockRequests.addAll(List.of(arguments));
-                    yield completedFuture(null);
-                }
-                case "shortCode" -> completedFuture(new ShortCode("K7PQ2M9X"));
-                case "renewShortCode" -> completedFuture(new ShortCode("AAAA2222"));
-                default -> failedFuture(new RefusedException("there is no quorum"));
-            });
+    private final AuctionHouse house = new WrappedHouse(new RefusingHouse("there is no quorum"))
+            .on(HouseCall.Block.class, call -> {
+                blockRequests.addAll(List.of(call.paddle(), call.blocked()));
+                return completedFuture(null);
+            })
+            .on(
+                    HouseCall.IssueShortCode.class,
+                    call -> completedFuture(new ShortCode(call.renew() ? "AAAA2222" : "K7PQ2M9X")));
     private FakeDesk app;
     private GuestPhone dialog;
 

@@ -15,6 +15,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.TextField;
 import javafx.scene.input.Clipboard;
 import org.gavel.desktop.screens.ledger.LedgerFiles;
+import org.gavel.desktop.testing.FakeCalls;
 import org.gavel.desktop.testing.FakeDesk;
 import org.gavel.desktop.testing.FakeEvent;
 import org.gavel.desktop.testing.FakeLedger;
@@ -22,6 +23,7 @@ import org.gavel.desktop.testing.SampleSale;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
 import org.gavel.node.client.web.QrCode;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.protocol.ledger.Ledger;
@@ -48,18 +50,16 @@ class PhoneFilesTest {
                     FakeLedger.sale("evening-1", "€", FakeLedger.sold("evening-1", "1", 47, "Anna", 20_00)))
             .ledger();
     private final List<Object> tokenRequests = new ArrayList<>();
-    private final AuctionHouse house =
-            FakeDesk.proxy(AuctionHouse.class, (proxy, method, arguments) -> switch (method.getName()) {
-                case "ledger" -> completedFuture(ledger);
-                case "webDirectory" -> completedFuture(WebDirectory.EMPTY);
-                case "sale" ->
-                    completedFuture(
-                            SampleSale.waiting("silent", 2, SampleSale.ME).info());
-                case "addTokens" -> {
-                    tokenRequests.add(arguments[0]);
-                    yield completedFuture(List.of(ANNA));
-                }
-                default -> throw new UnsupportedOperationException(method.getName());
+    private final AuctionHouse house = FakeCalls.house()
+            .on(HouseCall.ReadLedger.class, call -> completedFuture(ledger))
+            .on(HouseCall.ReadDirectory.class, call -> completedFuture(WebDirectory.EMPTY))
+            .on(
+                    HouseCall.ReadSale.class,
+                    call -> completedFuture(
+                            SampleSale.waiting("silent", 2, SampleSale.ME).info()))
+            .on(HouseCall.AddTokens.class, call -> {
+                tokenRequests.add(call.paddles());
+                return completedFuture(List.of(ANNA));
             });
     private FakeDesk app;
 

@@ -3,62 +3,73 @@ package org.gavel.node.verification.linearizability;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import org.gavel.node.client.ConfinedClient;
-import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.protocol.client.AuctionListener;
-import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.JoinResult;
-import org.gavel.protocol.client.LeaveResult;
-import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.identity.Uid;
 
-/** A client whose every operation on an auction is written down. */
-public final class RecordedHouse extends ConfinedClient {
-    private static final AuctionListener NOBODY_LISTENS = new AuctionListener() {
-        @Override
-        public void onEvent(AuctionEvent event) {
-            // The recorder itself hears it: that is all this is for.
-        }
-    };
-
-    /** Of more it is not known whether anything was sent. */
+/** Records a client's operations on auctions, for the linearizability checker. */
+public final class RecordedHouse extends WrappedHouse {
+    /** Beyond this many auctions, every refused operation counts as possibly sent. */
     private static final int AUCTIONS_MAX = 100_000;
 
-    private final ConfinedClient house;
+    private final AuctionHouse house;
     private final Uid client;
     private final HistoryRecorder recorder;
     private final Runnable whenClosed;
     /**
-     * Auctions that this house listens to, and whether it has heard anything of them. An active tells first how its auction stands, and only then is
-     * sent what this client asks: whoever is refused without having heard a word ('there is no auction lmap-1') has sent nothing.
+     * Whether anything has arrived from each auction that this client follows. A client sends operations only after the
+     * auction's state has arrived, so an operation that is refused before then was never sent.
      */
     private final Map<String, Boolean> heard = new ConcurrentHashMap<>();
 
     /**
-     * @param client     under whose identity this house acts
-     * @param whenClosed runs behind the house's own end
+     * Wraps a client.
+     *
+     * @param client the ID under which it bids
+     * @param whenClosed runs after the client has been closed
      */
-    public RecordedHouse(ConfinedClient house, Uid client, HistoryRecorder recorder, Runnable whenClosed) {
+    public RecordedHouse(AuctionHouse house, Uid client, HistoryRecorder recorder, Runnable whenClosed) {
         super(house);
         this.house = house;
         this.client = client;
         this.recorder = recorder;
         this.whenClosed = whenClosed;
+        on(HouseCall.Join.class, call -> {
+            AuctionListener listener = recording(call.auctionId(), call.listener());
+            return recorder.record(
+                    Op.JOIN,
+                    call.auctionId(),
+                    client,
+                    0,
+                    () -> isUnsent(call.auctionId()),
+                    () -> house.join(call.auctionId(), listener));
+        });
+        on(
+                HouseCall.Watch.class,
+                call -> house.call(
+                        new HouseCall.Watch(call.auctionId(), recording(call.auctionId(), call.listener()))));
+        on(HouseCall.ReadQuote.class, call -> {
+            // A quote connects to the auction, so a bid behind it would be sent before anything is heard.
+            watchOnce(call.auctionId());
+            return house.call(call);
+        });
+        on(HouseCall.Bid.class, call -> recordWatched(Op.BID, call.auctionId(), call.amountCents(), call));
+        on(HouseCall.Leave.class, call -> recordWatched(Op.LEAVE, call.auctionId(), 0, call));
+        on(HouseCall.Say.class, call -> {
+            watchOnce(call.saleId());
+            return recorder.say(
+                    call.saleId(), client, call.word(), () -> isUnsent(call.saleId()), () -> house.call(call));
+        });
     }
 
-    @Override
-    public CompletableFuture<JoinResult> join(String auctionId, AuctionListener listener) {
-        AuctionListener along = along(auctionId, listener);
-        return recorder.record(Op.JOIN, auctionId, client, 0, () -> isUnsent(auctionId), () -> house.join(auctionId, along));
+    private <T> CompletableFuture<T> recordWatched(Op op, String auctionId, long amountCents, HouseCall<T> call) {
+        watchOnce(auctionId);
+        return recorder.record(op, auctionId, client, amountCents, () -> isUnsent(auctionId), () -> house.call(call));
     }
 
-    @Override
-    public void watch(String auctionId, AuctionListener listener) {
-        house.watch(auctionId, along(auctionId, listener));
-    }
-
-    private AuctionListener along(String auctionId, AuctionListener listener) {
+    private AuctionListener recording(String auctionId, AuctionListener listener) {
         if (heard.size() < AUCTIONS_MAX) {
             heard.putIfAbsent(auctionId, false);
         }
@@ -69,43 +80,18 @@ public final class RecordedHouse extends ConfinedClient {
         return Boolean.FALSE.equals(heard.get(auctionId));
     }
 
-    /** Watches first, as a bid does: once connected, the bid behind it would leave before a word was heard. */
-    @Override
-    public CompletableFuture<Quote> quote(String auctionId) {
-        watchOnce(auctionId);
-        return house.quote(auctionId);
-    }
-
-    /** Watches first where nobody does yet: the terms by which the answer is judged come with the stream. */
-    @Override
-    public CompletableFuture<BidResult> bid(String auctionId, long amountCents, String note) {
-        watchOnce(auctionId);
-        return recorder.record(Op.BID, auctionId, client, amountCents, () -> isUnsent(auctionId), () -> house.bid(auctionId, amountCents, note));
-    }
-
-    @Override
-    public CompletableFuture<BidResult> say(String saleId, SaleWord word) {
-        watchOnce(saleId);
-        return recorder.say(saleId, client, word, () -> isUnsent(saleId), () -> house.say(saleId, word));
-    }
-
-    @Override
-    public CompletableFuture<LeaveResult> leave(String auctionId) {
-        watchOnce(auctionId);
-        return recorder.record(Op.LEAVE, auctionId, client, 0, () -> isUnsent(auctionId), () -> house.leave(auctionId));
-    }
-
+    /** The checker needs an auction's terms, which the recorder takes from its events. */
     private void watchOnce(String auctionId) {
         if (!recorder.knows(auctionId)) {
-            watch(auctionId, NOBODY_LISTENS);
+            watch(auctionId, event -> {});
         }
-        // What is sent while nobody listens here may have arrived, whatever is heard by those who listen later.
+        // An operation that is sent while this client does not listen may have arrived, whatever is heard later.
         heard.putIfAbsent(auctionId, true);
     }
 
     @Override
     public void close() {
-        house.close();
+        super.close();
         whenClosed.run();
     }
 }

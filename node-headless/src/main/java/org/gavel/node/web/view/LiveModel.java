@@ -41,7 +41,7 @@ public final class LiveModel implements WebModel {
     /** Reports a change of the ring, from any thread. After the first call, the model polls rarely between changes. */
     public void onRingChanged() {
         if (!ringChanged.getAndSet(true)) {
-            house.call(own -> {
+            house.withClient(own -> {
                         ringChanged.set(false);
                         follower.onRingChanged();
                         return CompletableFuture.completedFuture(null);
@@ -179,7 +179,7 @@ public final class LiveModel implements WebModel {
 
     @Override
     public CompletableFuture<LotHistory> history(String saleId, String lot, Uid guest) {
-        return house.call(
+        return house.withClient(
                 ignored -> followed(saleId).thenCompose(sale -> sale.history().read(lot, guest)));
     }
 
@@ -210,7 +210,7 @@ public final class LiveModel implements WebModel {
 
     /** Does some work on the client's thread, and answers when the views show what it has changed. */
     private <T> CompletableFuture<T> call(Supplier<CompletableFuture<T>> work) {
-        return house.call(ignored -> {
+        return house.withClient(ignored -> {
             CompletableFuture<T> done = work.get();
             CompletableFuture<Void> published = new CompletableFuture<>();
             done.whenComplete((value, failure) -> follower.afterPublishing(() -> published.complete(null)));

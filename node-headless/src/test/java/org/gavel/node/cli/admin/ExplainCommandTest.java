@@ -5,14 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.cli.Program;
-import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
+import org.gavel.node.client.RefusingHouse;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.node.tools.recording.InferredElections;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
@@ -85,11 +86,8 @@ class ExplainCommandTest {
                 new NodeInfo(uid, manager.self.name(), manager.self.address().toString(), "inm", null, 1, 0);
         ClusterStatus status =
                 new ClusterStatus("gavel", "1.1", uid, List.of(member), List.of(), null, null, null, warning);
-        program.opener = options -> (AuctionHouse) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {AuctionHouse.class},
-                (proxy, method, args) ->
-                        method.getName().equals("status") ? CompletableFuture.completedFuture(status) : null);
+        program.opener = options -> new WrappedHouse(new RefusingHouse("the test does not expect this call"))
+                .on(HouseCall.ReadStatus.class, call -> CompletableFuture.completedFuture(status));
         int code = program.run("explain", "--json", "--bind", "loopback", "--port", Integer.toString(port));
         assertThat(code).as("%s", program.err).isZero();
         return program.out.stream()

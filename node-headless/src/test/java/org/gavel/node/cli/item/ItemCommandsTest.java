@@ -3,8 +3,6 @@ package org.gavel.node.cli.item;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +16,8 @@ import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.output.CatalogueLines;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.AuctionList;
@@ -218,15 +218,11 @@ class ItemCommandsTest {
 
     /** A built-in catalogue fits on one page, so this shortens the pages to three items. */
     private static AuctionHouse withShortPages(AuctionHouse house) {
-        InvocationHandler shortening = (proxy, method, arguments) -> {
-            if (!method.getName().equals("list")) {
-                return method.invoke(house, arguments);
-            }
-            ItemQuery query = arguments == null ? ItemQuery.ALL : (ItemQuery) arguments[0];
-            return house.list(new ItemQuery(query.text(), query.after(), 3));
-        };
-        return (AuctionHouse) Proxy.newProxyInstance(
-                AuctionHouse.class.getClassLoader(), new Class<?>[] {AuctionHouse.class}, shortening);
+        return new WrappedHouse(house)
+                .on(
+                        HouseCall.ListItems.class,
+                        call -> house.list(
+                                new ItemQuery(call.query().text(), call.query().after(), 3)));
     }
 
     @Test

@@ -3,8 +3,6 @@ package org.gavel.node.cli.ledger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,13 +16,12 @@ import org.dhatim.fastexcel.reader.Row;
 import org.gavel.node.cli.Program;
 import org.gavel.node.cli.SimulatedHouse;
 import org.gavel.node.cli.command.CommandContext;
-import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
 import org.gavel.node.client.NextBidder;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.auction.HistoryPage;
-import org.gavel.protocol.auction.HistoryQuery;
-import org.gavel.protocol.client.AuctionHistories;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -189,22 +186,12 @@ class HistoryCommandsTest {
     }
 
     private void answerWithEmptyHistory(HistoryPage.Status status, int unrecorded) {
-        AuctionHistories histories = proxy(
-                AuctionHistories.class,
-                (self, method, arguments) -> CompletableFuture.completedFuture(
-                        new HistoryPage((HistoryQuery) arguments[0], List.of(), false, 0, 0, 0, unrecorded, status)));
         CommandContext.Opener cluster = program.opener;
-        program.opener = options -> {
-            AuctionHouse house = cluster.open(options);
-            return proxy(
-                    AuctionHouse.class,
-                    (self, method, arguments) ->
-                            method.getName().equals("histories") ? histories : method.invoke(house, arguments));
-        };
-    }
-
-    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+        program.opener = options -> new WrappedHouse(cluster.open(options))
+                .on(
+                        HouseCall.ReadHistory.class,
+                        call -> CompletableFuture.completedFuture(
+                                new HistoryPage(call.query(), List.of(), false, 0, 0, 0, unrecorded, status)));
     }
 
     @Test

@@ -2,10 +2,10 @@ package org.gavel.node.cli.sale;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.cli.Program;
-import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NoClusterException;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,12 +17,10 @@ class ClerkTimeoutTest {
 
     @BeforeEach
     void silenceTheSale() {
-        program.opener = options -> (AuctionHouse) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {AuctionHouse.class},
-                (proxy, method, arguments) -> method.getName().equals("sale")
-                        ? CompletableFuture.failedFuture(new NoAnswerException("no answer"))
-                        : method.invoke(program.house, arguments));
+        program.opener = options -> new WrappedHouse(program.house)
+                .on(
+                        HouseCall.ReadSale.class,
+                        call -> CompletableFuture.failedFuture(new NoAnswerException("no answer")));
     }
 
     @Test

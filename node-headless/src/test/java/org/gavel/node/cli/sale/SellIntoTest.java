@@ -3,7 +3,6 @@ package org.gavel.node.cli.sale;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +15,8 @@ import org.gavel.node.cli.SimulatedHouse;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.NoAnswerException;
 import org.junit.jupiter.api.BeforeEach;
@@ -118,13 +119,12 @@ class SellIntoTest {
 
     /** Returns a house that empties each list of lots on its way, so that the sale refuses it. */
     private static AuctionHouse withEmptiedLists(AuctionHouse house) {
-        return (AuctionHouse) Proxy.newProxyInstance(
-                AuctionHouse.class.getClassLoader(),
-                new Class<?>[] {AuctionHouse.class},
-                (proxy, method, arguments) -> method.getName().equals("say")
-                                && ((SaleWord) arguments[1]).type().equals("lots")
-                        ? house.say((String) arguments[0], SaleWord.lots(List.of()))
-                        : method.invoke(house, arguments));
+        return new WrappedHouse(house)
+                .on(
+                        HouseCall.Say.class,
+                        say -> say.word().type().equals("lots")
+                                ? house.say(say.saleId(), SaleWord.lots(List.of()))
+                                : house.call(say));
     }
 
     @Test
@@ -198,15 +198,19 @@ class SellIntoTest {
 
     /** Returns a house in which one step times out, either before or after it has taken effect. */
     private static AuctionHouse withoutAnswerTo(String step, boolean arrives, AuctionHouse house) {
-        return (AuctionHouse) Proxy.newProxyInstance(
-                AuctionHouse.class.getClassLoader(),
-                new Class<?>[] {AuctionHouse.class},
-                (proxy, method, arguments) -> {
-                    String name = method.getName().equals("say") ? ((SaleWord) arguments[1]).type() : method.getName();
-                    Object answer = arrives || !name.equals(step) ? method.invoke(house, arguments) : null;
-                    return name.equals(step)
-                            ? CompletableFuture.failedFuture(new NoAnswerException("no answer in time"))
-                            : answer;
-                });
+        return new WrappedHouse(house)
+                .on(
+                        HouseCall.StartSale.class,
+                        start -> step.equals("startSale") ? timeOut(start, arrives, house) : house.call(start))
+                .on(
+                        HouseCall.Say.class,
+                        say -> step.equals(say.word().type()) ? timeOut(say, arrives, house) : house.call(say));
+    }
+
+    private static <T> CompletableFuture<T> timeOut(HouseCall<T> call, boolean arrives, AuctionHouse house) {
+        if (arrives) {
+            house.call(call);
+        }
+        return CompletableFuture.failedFuture(new NoAnswerException("no answer in time"));
     }
 }

@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.gavel.node.client.ConfinedClient;
+import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
+import org.gavel.node.client.RefusingHouse;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.Steps;
@@ -26,7 +29,6 @@ import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
-
 
 /** The lines of docs/reference/history-checker.md: what is written, and what is read back. */
 class HistoryRecorderTest {
@@ -140,19 +142,14 @@ class HistoryRecorderTest {
     void shouldCallARefusalCertainWhereNothingWasHeardOfTheAuctionBefore() throws IOException, HistoryFormatException {
         List<AuctionListener> listeners = new ArrayList<>();
         List<CompletableFuture<?>> answers = new ArrayList<>();
-        ConfinedClient slow = new ConfinedClient(Runnable::run, null, "") {
-            @Override
-            public void watch(String auctionId, AuctionListener listener) {
-                listeners.add(listener);
-            }
-
-            @Override
-            public CompletableFuture<BidResult> bid(String auctionId, long amountCents, String note) {
-                CompletableFuture<BidResult> answer = new CompletableFuture<>();
-                answers.add(answer);
-                return answer;
-            }
-        };
+        AuctionHouse slow = new WrappedHouse(new RefusingHouse("the test does not expect this call")).on(HouseCall.Watch.class, watch -> {
+            listeners.add(watch.listener());
+            return CompletableFuture.completedFuture(null);
+        }).on(HouseCall.Bid.class, bid -> {
+            CompletableFuture<BidResult> answer = new CompletableFuture<>();
+            answers.add(answer);
+            return answer;
+        });
         RecordedHouse house = new RecordedHouse(slow, MIKA, recorder, () -> { });
         house.bid("lmap-1", 1, null);
         house.bid("lamp-1", 2, null);

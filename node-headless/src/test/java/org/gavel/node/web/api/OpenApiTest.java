@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.node.web.Phone.API;
 import static org.gavel.node.web.api.FakeModel.SALE;
 
-import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
+import org.gavel.node.client.RefusingHouse;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.node.web.EventStream;
 import org.gavel.node.web.OpenApi;
 import org.gavel.node.web.Phone;
@@ -66,10 +68,8 @@ class OpenApiTest {
 
     @BeforeEach
     void serve() throws Exception {
-        AuctionHouse house = (AuctionHouse) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {AuctionHouse.class},
-                (proxy, method, arguments) -> currentDirectory);
+        AuctionHouse house = new WrappedHouse(new RefusingHouse("the test does not expect this call"))
+                .on(HouseCall.ReadCurrentDirectory.class, call -> currentDirectory);
         pictures = WebPictures.open(folder, house, () -> directory, () -> "");
         server = new ApiServer(ApiServer.JOIN_CODE, Limits.STANDARD, pictures.routes());
         visitor = server.stranger.with("Gavel-Join-Code", ApiServer.JOIN_CODE);

@@ -6,7 +6,6 @@ import static org.gavel.node.catalogue.pictures.TestPictures.opaque;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.lang.reflect.Proxy;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -22,6 +21,9 @@ import org.gavel.node.catalogue.pictures.PictureClient;
 import org.gavel.node.catalogue.pictures.PictureSize;
 import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
+import org.gavel.node.client.RefusingHouse;
+import org.gavel.node.client.WrappedHouse;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.LotPicture;
@@ -46,8 +48,8 @@ class WebPicturesTest {
 
     @BeforeEach
     void start() throws IOException {
-        AuctionHouse house = (AuctionHouse) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {AuctionHouse.class}, (proxy, method, args) -> current);
+        AuctionHouse house = new WrappedHouse(new RefusingHouse("the test does not expect this call"))
+                .on(HouseCall.ReadCurrentDirectory.class, call -> current);
         first = new PictureNode(folder.resolve("first"), house, () -> polled);
         second = new PictureNode(folder.resolve("second"), house, () -> polled);
         List<WebAddress> addresses = Stream.of(first, second)

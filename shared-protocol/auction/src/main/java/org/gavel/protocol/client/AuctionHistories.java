@@ -19,9 +19,7 @@ public interface AuctionHistories {
      * Says what {@code SaleWord.undoOf} would do on a lot with bids. There is no change if it would be refused. Only
      * the staff may ask.
      */
-    default CompletableFuture<RemovalPreview> previewUndo(String saleId, String lot, int paddle) {
-        return CompletableFuture.failedFuture(new RefusedException("this client cannot preview an undo"));
-    }
+    CompletableFuture<RemovalPreview> previewUndo(String saleId, String lot, int paddle);
 
     /** Adds an attempt that was refused because the whole auction had ended. Repeating it adds nothing. */
     CompletableFuture<Void> reportLate(LateBid bid);

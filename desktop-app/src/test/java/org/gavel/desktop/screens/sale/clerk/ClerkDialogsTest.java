@@ -9,11 +9,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeoutException;
 import javafx.scene.control.Button;
 import org.gavel.desktop.screens.sale.SaleModel;
+import org.gavel.desktop.testing.FakeCalls;
 import org.gavel.desktop.testing.FakeDesk;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.HouseCall;
 import org.gavel.protocol.auction.SaleWord;
 import org.junit.jupiter.api.Test;
 
@@ -22,8 +24,8 @@ class ClerkDialogsTest {
     @Test
     void shouldEndASilentSaleByClosingItsOpenLots() throws TimeoutException {
         List<Object> sent = new CopyOnWriteArrayList<>();
-        AuctionHouse house = FakeDesk.proxy(AuctionHouse.class, (proxy, method, arguments) -> {
-            sent.add(arguments[1]);
+        AuctionHouse house = FakeCalls.house().on(HouseCall.Say.class, say -> {
+            sent.add(say.word());
             return new CompletableFuture<>();
         });
         FakeDesk app = new FakeDesk(house, Optional.empty());
