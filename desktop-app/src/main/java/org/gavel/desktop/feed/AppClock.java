@@ -9,6 +9,13 @@ import java.util.concurrent.locks.LockSupport;
 public interface AppClock {
     /** This computer's clock. */
     AppClock SYSTEM = new AppClock() {
+        private final Background background = new Background(Thread::new);
+
+        @Override
+        public Background background() {
+            return background;
+        }
+
         @Override
         public ZonedDateTime now() {
             return ZonedDateTime.now();
@@ -33,6 +40,9 @@ public interface AppClock {
 
     /** Parks the calling thread for this long. As with {@link LockSupport#park}, it may be woken earlier. */
     void pause(long ms);
+
+    /** Returns the executor for work that takes time. */
+    Background background();
 
     default long elapsedMs() {
         return TimeUnit.NANOSECONDS.toMillis(elapsedNs());

@@ -23,11 +23,7 @@ public final class DemoShow {
 
     private final GavelClient seller;
     private final List<GavelClient> bidders = new ArrayList<>();
-    private final ScheduledExecutorService pace = new ScheduledThreadPoolExecutor(1, task -> {
-        Thread thread = new Thread(task, "demo-show");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ScheduledExecutorService pace = new ScheduledThreadPoolExecutor(1, AppClock.SYSTEM.background().named("demo-show"));
     private long nextCents;
     private int turn;
 

@@ -40,6 +40,7 @@ public final class LiveFeed implements ClusterFeed {
     /** A node that has not acknowledged a fault within this time is reported. */
     private static final long FAULT_MS = 5_000;
     private static final long CLOSE_MS = 1_000;
+    private static final Background BACKGROUND = AppClock.SYSTEM.background();
 
     private volatile FeedSettings settings;
     private final FeedBuffer buffer = new FeedBuffer();
@@ -214,7 +215,7 @@ public final class LiveFeed implements ClusterFeed {
                 .thenCompose(own -> {
                     AuctionLogReader reader = new AuctionLogReader(own, settings.cluster(), auctioneer);
                 own.start(reader.links());
-                return reader.read(own).whenComplete((log, failure) -> Background.run(own::close));
+                return reader.read(own).whenComplete((log, failure) -> BACKGROUND.execute(own::close));
             });
     }
 
@@ -223,12 +224,12 @@ public final class LiveFeed implements ClusterFeed {
         return openReader().thenCompose(own -> {
             LogPageReader reader = new LogPageReader(own, settings.cluster(), node.ref());
             own.start(reader.links());
-            return reader.read(query, own).whenComplete((page, failure) -> Background.run(own::close));
+            return reader.read(query, own).whenComplete((page, failure) -> BACKGROUND.execute(own::close));
         });
     }
 
     private CompletableFuture<UdpHost> openReader() {
-        return Background.call(() -> UdpHost.open(UdpHostSettings.of(bind, settings.port()).withListenDiscovery(false).withDaemon(true).withAdmission(admission)));
+        return BACKGROUND.call(() -> UdpHost.open(UdpHostSettings.of(bind, settings.port()).withListenDiscovery(false).withDaemon(true).withAdmission(admission)));
     }
 
     @Override

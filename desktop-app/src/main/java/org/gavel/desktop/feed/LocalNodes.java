@@ -49,11 +49,7 @@ public final class LocalNodes implements AutoCloseable {
     private final Map<Uid, String> planned = new LinkedHashMap<>();
     private final List<CompletableFuture<Uid>> plannedStarts = new CopyOnWriteArrayList<>();
     private final Set<Uid> webNodes = ConcurrentHashMap.newKeySet();
-    private final ExecutorService waiting = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "local-node-ready");
-        thread.setDaemon(true);
-        return thread;
-    });
+    private final ExecutorService waiting = Executors.newCachedThreadPool(AppClock.SYSTEM.background().named("local-node-ready"));
 
     /**
      * @param loopback whether the cluster is on loopback, the only place where nodes are started from here

@@ -76,11 +76,8 @@ public final class RivalBidder {
             feed.close();
             throw e;
         }
-        ScheduledExecutorService timer = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(task, "rival-bidder");
-            thread.setDaemon(true);
-            return thread;
-        });
+        ScheduledExecutorService timer =
+                new ScheduledThreadPoolExecutor(1, AppClock.SYSTEM.background().named("rival-bidder"));
         timer.scheduleWithFixedDelay(
                 new RivalBidder(feed.history().record(client, uid))::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
         feed.closeWith(() -> {

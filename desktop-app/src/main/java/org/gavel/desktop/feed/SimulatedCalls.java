@@ -119,8 +119,7 @@ final class SimulatedCalls implements AuctionHouse {
             beginWatch(watch);
             return CompletableFuture.completedFuture(null);
         }
-        return call(run -> COMMANDS.getOrDefault(call.getClass(), ""), run -> houseIn(run)
-                .call(call));
+        return call(run -> COMMANDS.getOrDefault(call.getClass(), ""), run -> callIn(run, call));
     }
 
     @Override

@@ -70,8 +70,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
         calls = new SimulatedCalls(this::post, steps, () -> user.bidder());
         commands = new SimulatedCommands(calls);
         publish();
-        thread = new Thread(this::run, "simulation");
-        thread.setDaemon(true);
+        thread = clock.background().named("simulation").newThread(this::run);
     }
 
     /**

@@ -6,7 +6,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.FeedSettings;
@@ -86,7 +85,7 @@ final class Connection implements Feeds {
      * @param onOpen runs once the feed shows the event, and not at all if the user decides to stay
      */
     void openEvent(KnownEvent known, Runnable onOpen) {
-        EventWatcher watcher = new EventWatcher(known, source.events().orElseThrow(), Background::run, pump);
+        EventWatcher watcher = new EventWatcher(known, source.events().orElseThrow(), desk.background(), pump);
         Runnable adopt = () -> {
             event = watcher;
             onOpen.run();
@@ -316,7 +315,8 @@ final class Connection implements Feeds {
 
     /** Runs work on a new thread, because opening and closing a feed may block on processes and sockets. */
     private void onThread(Runnable work) {
-        Thread thread = new Thread(work, "feed-change");
+        Thread thread = desk.background().named("feed-change").newThread(work);
+        thread.setDaemon(false); // The app must not exit while a feed is ending its nodes.
         thread.start();
     }
 }

@@ -53,8 +53,7 @@ public final class Pump implements Executor, AutoCloseable {
         this.fx = fx;
         this.show = show;
         this.onFailure = onFailure;
-        thread = new Thread(this::run, "pump");
-        thread.setDaemon(true);
+        thread = clock.background().named("pump").newThread(this::run);
         thread.setUncaughtExceptionHandler((which, failure) -> fx.execute(() -> this.onFailure.accept(failure)));
     }
 

@@ -12,6 +12,7 @@ import javafx.beans.property.ReadOnlyIntegerProperty;
 import javafx.beans.property.ReadOnlyObjectProperty;
 import javafx.stage.Window;
 import org.gavel.desktop.feed.AppClock;
+import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.model.ClusterView;
@@ -46,6 +47,11 @@ public interface Desk {
     Executor ui();
 
     AppClock clock();
+
+    /** Returns the executor for work that may block. */
+    default Background background() {
+        return clock().background();
+    }
 
     /** The newest picture. */
     ReadOnlyObjectProperty<ClusterView> view();

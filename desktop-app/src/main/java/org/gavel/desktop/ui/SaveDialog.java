@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javafx.stage.FileChooser;
-import org.gavel.desktop.feed.Background;
 import org.gavel.node.text.FileTrouble;
 
 /** Saves something to a file that the user chooses, without holding up the window. */
@@ -51,7 +50,8 @@ public final class SaveDialog {
 
     /** Writes the file in the background, and shows the outcome. The result says whether it was written. */
     public static CompletableFuture<Boolean> save(Desk desk, Path file, String failure, Writing writing) {
-        return Background.call(() -> write(file, failure, writing))
+        return desk.background()
+                .call(() -> write(file, failure, writing))
                 .handleAsync(
                         (written, error) -> {
                             Notice notice = error == null ? written : Notice.failure(failure, error);

@@ -9,7 +9,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ProgressBar;
 import javafx.scene.layout.VBox;
-import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.feed.Failures;
 
 /**
@@ -90,7 +89,7 @@ public final class TaskDialog<T> {
         // The button stays enabled and keeps the focus, so that a second Enter does not close the dialog.
         submit.requestFocus();
         show(true, task.progress());
-        Background.call(work).whenCompleteAsync(this::finish, desk.ui());
+        desk.background().call(work).whenCompleteAsync(this::finish, desk.ui());
     }
 
     private void finish(T result, Throwable failure) {

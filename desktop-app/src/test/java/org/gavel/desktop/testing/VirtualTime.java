@@ -1,7 +1,5 @@
 package org.gavel.desktop.testing;
 
-import java.util.Arrays;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -17,9 +15,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * of the app's threads is working, so a slow machine shows the same as a fast one. Each test class gets a new clock.
  */
 public final class VirtualTime implements AfterAllCallback {
-    /** The names of the app's threads that compute or use files. */
-    private static final Set<String> APP_THREADS =
-            Set.of("pump", "simulation", "background", "feed-change", "photo-download", "publish-pictures");
     /** With {@code -Pwatch}, time passes no faster than a person can follow. */
     private static final boolean WATCHED = Boolean.getBoolean("gavel.watched");
     /** An animation that is left over would otherwise ask for frames for ever. */
@@ -35,7 +30,7 @@ public final class VirtualTime implements AfterAllCallback {
 
     /** Lets the time between two of the window's ticks pass. */
     public static void tick() {
-        finishWork();
+        clock.finishWork();
         clock.advance(Pump.PERIOD_MS);
         if (WATCHED) {
             AppClock.SYSTEM.pause(Pump.PERIOD_MS);
@@ -47,7 +42,7 @@ public final class VirtualTime implements AfterAllCallback {
         AtomicReference<T> last = new AtomicReference<>();
         Eventually.USUALLY.holds(() -> what + "; last seen: " + last.get(), () -> {
             for (int ticks = 0; ticks < TICKS_PER_LOOK; ticks++) {
-                finishWork();
+                clock.finishWork();
                 last.set(look.call());
                 if (isWanted.test(last.get())) {
                     return true;
@@ -62,24 +57,6 @@ public final class VirtualTime implements AfterAllCallback {
     /** Lets time pass until a request is answered, and returns the answer. */
     public static <T> T answer(CompletableFuture<T> request) {
         return sees("an answer", () -> request, CompletableFuture::isDone).join();
-    }
-
-    /** Waits until each of the app's threads has ended, or waits for something itself. */
-    private static void finishWork() {
-        Thread[] threads = new Thread[2 * Thread.activeCount() + 16];
-        for (Thread thread : Arrays.copyOf(threads, Thread.enumerate(threads))) {
-            while (APP_THREADS.contains(thread.getName()) && isWorking(thread)) {
-                if (Thread.currentThread().isInterrupted()) {
-                    throw new AssertionError("the thread '" + thread.getName() + "' never finished its work");
-                }
-                AppClock.SYSTEM.pause(1);
-            }
-        }
-    }
-
-    private static boolean isWorking(Thread thread) {
-        Thread.State state = thread.getState();
-        return state == Thread.State.RUNNABLE || state == Thread.State.BLOCKED;
     }
 
     @Override

@@ -22,7 +22,6 @@ import org.gavel.node.server.recovery.StoredEvent;
 import org.gavel.node.text.AtomicFile;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
-import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.client.NoAnswerException;
@@ -78,7 +77,7 @@ public final class BackupSaver {
         try (GavelClient client = EventClients.open(folder)) {
             BackupSaver saver;
             try {
-                saver = new BackupSaver(folder, Waiting.on(client.call(AuctionClient::eventSnapshot)));
+                saver = new BackupSaver(folder, Waiting.on(client.eventSnapshot()));
             } catch (NoAnswerException | NoClusterException e) {
                 if (folder.read().role() != ComputerRole.MEMBER) {
                     throw e;

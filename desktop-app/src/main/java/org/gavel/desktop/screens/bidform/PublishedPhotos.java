@@ -29,14 +29,7 @@ public final class PublishedPhotos {
     private static final int WAITING_MAX = 200;
 
     private final Desk desk;
-    private final ThreadPoolExecutor downloads = new ThreadPoolExecutor(
-            THREADS,
-            THREADS,
-            IDLE_S,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(WAITING_MAX),
-            PublishedPhotos::thread,
-            new ThreadPoolExecutor.DiscardOldestPolicy());
+    private final ThreadPoolExecutor downloads;
 
     private record Published(PublishedPhotos source, String id) implements Photo {
         @Override
@@ -47,6 +40,14 @@ public final class PublishedPhotos {
 
     public PublishedPhotos(Desk desk) {
         this.desk = desk;
+        downloads = new ThreadPoolExecutor(
+                THREADS,
+                THREADS,
+                IDLE_S,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(WAITING_MAX),
+                desk.background().named("photo-download"),
+                new ThreadPoolExecutor.DiscardOldestPolicy());
         downloads.allowCoreThreadTimeOut(true);
     }
 
@@ -93,11 +94,5 @@ public final class PublishedPhotos {
 
     private Executor later() {
         return CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS, downloads);
-    }
-
-    private static Thread thread(Runnable work) {
-        Thread thread = new Thread(work, "photo-download");
-        thread.setDaemon(true);
-        return thread;
     }
 }

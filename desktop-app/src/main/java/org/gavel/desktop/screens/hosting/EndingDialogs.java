@@ -9,7 +9,6 @@ import javafx.beans.property.SimpleBooleanProperty;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
-import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.model.event.ComparisonState;
 import org.gavel.desktop.model.event.EventAccess;
@@ -95,7 +94,8 @@ public final class EndingDialogs {
         String name = desk.event().orElseThrow().local().name();
         Notice waiting = Notice.of("Erasing the names", "This takes a few seconds.");
         desk.notify(waiting);
-        Background.call(() -> access.eraseNames(name))
+        desk.background()
+                .call(() -> access.eraseNames(name))
                 .whenCompleteAsync(
                         (missed, failure) -> {
                             desk.withdraw(waiting);
@@ -157,7 +157,8 @@ public final class EndingDialogs {
                         "Delete the event",
                         "Keep it"),
                 controls,
-                () -> Background.call(() -> {
+                () -> desk.background()
+                        .call(() -> {
                             access.delete(event.name());
                             return event;
                         })

@@ -3,7 +3,6 @@ package org.gavel.desktop.screens.learn;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import org.gavel.desktop.feed.AppClock;
-import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
@@ -40,7 +39,7 @@ final class RuleRun implements AutoCloseable {
     RuleRun(BrokenRule rule, AppClock clock) {
         this.clock = clock;
         this.rule = rule;
-        Background.run(this::search);
+        clock.background().execute(this::search);
     }
 
     private void search() {

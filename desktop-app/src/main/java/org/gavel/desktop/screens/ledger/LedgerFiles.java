@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javafx.stage.FileChooser.ExtensionFilter;
-import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.model.event.SavedResults;
 import org.gavel.desktop.model.phones.PhoneStatus;
 import org.gavel.desktop.ui.Desk;
@@ -93,7 +92,8 @@ public final class LedgerFiles {
         Runnable write = () -> writeCards(
                 file,
                 ledger,
-                Background.call(() -> CardPage.ofPaddles(house, words, title, cards, links))
+                desk.background()
+                        .call(() -> CardPage.ofPaddles(house, words, title, cards, links))
                         .thenCompose(page -> page),
                 links);
         if (links.isEmpty()) {

@@ -9,7 +9,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextArea;
 import javafx.scene.layout.HBox;
-import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.model.event.ComparisonState;
 import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.desktop.model.event.EventStatus;
@@ -91,7 +90,7 @@ final class OldCopyPanel extends HBox {
         String name = local().name();
         Comparison seen = shown.result().orElseThrow();
         dismiss.setDisable(true);
-        CompletableFuture<Comparison> saved = Background.call(() -> {
+        CompletableFuture<Comparison> saved = desk.background().call(() -> {
             access.dismiss(name, seen);
             return seen;
         });

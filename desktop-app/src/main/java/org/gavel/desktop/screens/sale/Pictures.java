@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import javafx.scene.image.Image;
-import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.node.catalogue.pictures.PictureFolder;
 import org.gavel.node.catalogue.pictures.PictureSize;
@@ -41,10 +40,11 @@ public final class Pictures {
     /**
      * Switches to the pictures in this folder.
      *
+     * @param background the executor that reads the folder
      * @param ui the executor that completes the result
      */
-    public CompletableFuture<PictureFolder> from(Path path, Executor ui) {
-        return CompletableFuture.supplyAsync(() -> read(path), Background::run)
+    public CompletableFuture<PictureFolder> from(Path path, Executor background, Executor ui) {
+        return CompletableFuture.supplyAsync(() -> read(path), background)
                 .thenApplyAsync(
                         found -> {
                             folder = Optional.of(found);

@@ -24,7 +24,6 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
@@ -163,7 +162,8 @@ public final class StartScreen {
         listing = true;
         List<String> troubles = new ArrayList<>();
         record Listed(List<KnownEvent> own, List<EventAccess.Elsewhere> others) {}
-        Background.call(() -> new Listed(events.all(troubles::add), events.ofOtherComputers()))
+        desk.background()
+                .call(() -> new Listed(events.all(troubles::add), events.ofOtherComputers()))
                 .whenCompleteAsync(
                         (all, failure) -> {
                             listing = false;

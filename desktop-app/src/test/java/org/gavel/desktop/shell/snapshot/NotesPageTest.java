@@ -14,7 +14,6 @@ import javafx.scene.Scene;
 import javafx.scene.control.Label;
 import javafx.scene.text.Text;
 import org.assertj.core.api.SoftAssertions;
-import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.screens.timeline.PrintedDiagram;
@@ -111,7 +110,7 @@ class NotesPageTest {
                 TestWindow.open(FakeFeed.ringOf(5), TestWindow.preferences().withDark(true), false)) {
             TestWindow.await("the ring", () -> window.window().view().get().alive() == 5);
             SaveDialog.Writing export = TestWindow.call(() -> new NotesExport(window.window()).of(NotesPart.RING));
-            VirtualTime.answer(Background.call(() -> export.to(file)));
+            VirtualTime.answer(VirtualTime.clock().background().call(() -> export.to(file)));
 
             assertThat(ByteBuffer.wrap(Files.readAllBytes(file)).getInt(PNG_WIDTH_OFFSET))
                     .isGreaterThanOrEqualTo(2 * NotesPage.WIDTH);

@@ -122,7 +122,7 @@ class LedgerEntryMeasurement {
         }
 
         private static long threadOf(GavelClient client) throws Exception {
-            return await(client.call(any ->
+            return await(client.withClient(any ->
                     CompletableFuture.completedFuture(Thread.currentThread().getId())));
         }
 
@@ -194,7 +194,7 @@ class LedgerEntryMeasurement {
         private Cost record(Kind kind, String lot, int round) throws Exception {
             int paddle = ledger.row(saleId, lot).buyer().paddle();
             Cost before = used();
-            ledger = await(desk.call(client -> client.record(prepare(kind, paddle, lot, round), "")
+            ledger = await(desk.withClient(client -> client.record(prepare(kind, paddle, lot, round), "")
                     .thenApply(after -> {
                         assertThat(after.bills(after.guest("" + paddle))).hasSize(1);
                         return after;
@@ -218,11 +218,12 @@ class LedgerEntryMeasurement {
         }
 
         private void poll() throws Exception {
-            await(web.call(client -> client.web().directory().thenCombine(client.ledger(), (directory, latest) -> {
-                GuestBills before = bills;
-                bills = before.next(latest, directory);
-                return bills.changedSince(before);
-            })));
+            await(web.withClient(
+                    client -> client.web().directory().thenCombine(client.ledger(), (directory, latest) -> {
+                        GuestBills before = bills;
+                        bills = before.next(latest, directory);
+                        return bills.changedSince(before);
+                    })));
         }
 
         private Cost used() {

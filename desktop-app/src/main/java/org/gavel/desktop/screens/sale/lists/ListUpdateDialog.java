@@ -10,7 +10,6 @@ import javafx.scene.control.Label;
 import javafx.scene.control.TableRow;
 import javafx.scene.control.TableView;
 import javafx.scene.layout.VBox;
-import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.screens.sale.LotText;
 import org.gavel.desktop.screens.sale.SaleModel;
@@ -54,7 +53,7 @@ public final class ListUpdateDialog {
     public ListUpdateDialog(Desk desk, SaleModel sale) {
         this.desk = desk;
         this.sale = sale;
-        model = new ImportModel(Background::run, desk.ui(), this::refresh);
+        model = new ImportModel(desk.background(), desk.ui(), this::refresh);
         update = new ListUpdate(sale);
         content = Fxml.load(this, "list-update.fxml");
         preview = new ImportPreview(model, desk.letters().get(), "Changes", changes);

@@ -20,7 +20,6 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
-import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.items.SampleItems;
 import org.gavel.desktop.screens.ledger.LedgerModel;
@@ -105,7 +104,7 @@ public final class SaleForm extends VBox {
         this.desk = desk;
         draft = new SaleDraft(desk.clock());
         Fxml.loadInto(this, "sale-form.fxml");
-        model = new ImportModel(Background::run, desk.ui(), this::refresh);
+        model = new ImportModel(desk.background(), desk.ui(), this::refresh);
         preview = new ImportPreview(model, desk.letters().get(), "Lots", lots);
         getChildren().add(1, preview);
         VBox.setVgrow(preview, Priority.ALWAYS);

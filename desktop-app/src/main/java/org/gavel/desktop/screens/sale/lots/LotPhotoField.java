@@ -9,7 +9,6 @@ import javafx.scene.image.ImageView;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
-import org.gavel.desktop.feed.Background;
 import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.screens.bidform.PublishedPhotos;
 import org.gavel.desktop.ui.Desk;
@@ -113,7 +112,7 @@ final class LotPhotoField extends VBox {
     }
 
     private CompletableFuture<Void> publish(PicturePublisher publisher, String lot, Path file) {
-        return Background.call(() -> {
+        return desk.background().call(() -> {
             PictureReport report = publisher.publishFile(saleId, lot, file);
             if (report.given() == 0) {
                 throw new RefusedException(report.problems().get(0));

@@ -50,7 +50,7 @@ final class PictureLoader {
         boolean whole = !PictureFolder.isPicture(paths.get(0));
         Path path = whole ? paths.get(0) : paths.get(0).toAbsolutePath().getParent();
         desk.preferences().set(desk.preferences().get().withPictures(path.toString()));
-        pictures.from(path, desk.ui())
+        pictures.from(path, desk.background(), desk.ui())
                 .whenCompleteAsync(
                         (folder, failure) -> {
                             if (failure == null) {
@@ -96,8 +96,9 @@ final class PictureLoader {
         CompletableFuture<?> asClerk = sale.isClerk()
                 ? CompletableFuture.completedFuture(null)
                 : desk.house().say(saleId, SaleWord.clerk());
-        Thread worker = new Thread(() -> publish(asClerk, publisher, saleId, title, folder), "publish-pictures");
-        worker.setDaemon(true);
+        Thread worker = desk.background()
+                .named("publish-pictures")
+                .newThread(() -> publish(asClerk, publisher, saleId, title, folder));
         status.setId(ID + "-status");
         progress.setMaxWidth(Double.MAX_VALUE);
         Visibility.show(false, problems);

@@ -109,7 +109,8 @@ public final class SalePage extends VBox {
         open(Tab.LOTS);
         String folder = desk.preferences().get().pictures();
         if (!folder.isEmpty()) {
-            pictures.from(Path.of(folder), desk.ui()); // If the folder is gone, no pictures are shown.
+            pictures.from(
+                    Path.of(folder), desk.background(), desk.ui()); // If the folder is gone, no pictures are shown.
         }
     }
 

@@ -141,7 +141,7 @@ class ProjectorWindowTest {
         Files.createFile(folder.resolve("lot_002.png"));
         Photo published = new Photo.Local(Path.of("published"));
         Pictures pictures = new Pictures((saleId, lot) -> lot.equals("1") ? published : Photo.NONE);
-        pictures.from(folder, Runnable::run).join();
+        pictures.from(folder, Runnable::run, Runnable::run).join();
 
         SaleInfo sale = SampleSale.waiting("live", 3, SampleSale.ME).info();
         assertThat(sale.lots())
