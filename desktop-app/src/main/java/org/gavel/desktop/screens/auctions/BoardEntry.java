@@ -118,7 +118,9 @@ final class BoardEntry {
 
     String description() {
         if (info.isSale()) {
-            return sale.isKnown() ? "A " + sale.info().way() + " sale: " + sale.soldSummary() : "";
+            return sale.isKnown()
+                    ? "A " + sale.info().way() + " sale: " + sale.totals().soldSummary()
+                    : "";
         }
         return Optional.ofNullable(sale.isKnown() ? sale.currentLot().lot().description() : null)
                 .or(() -> Optional.ofNullable(listed).map(ItemInfo::description))

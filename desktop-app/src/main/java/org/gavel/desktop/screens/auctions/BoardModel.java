@@ -18,6 +18,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.bidform.Mine;
+import org.gavel.desktop.screens.sale.MyLots;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.screens.sale.SaleNotification;
 import org.gavel.desktop.ui.BoardLine;
@@ -243,7 +244,7 @@ final class BoardModel {
         // Amounts in different currencies are not added up.
         Map<MoneyFormat, Long> totals = new LinkedHashMap<>();
         for (AuctionRow row : rows) {
-            SaleModel.MyLots lots = sale(row.auctionId()).mine();
+            MyLots lots = MyLots.of(sale(row.auctionId()));
             int won = row.sale() ? lots.won() : row.mine() == Mine.WON ? 1 : 0;
             if (won > 0) {
                 things += won;

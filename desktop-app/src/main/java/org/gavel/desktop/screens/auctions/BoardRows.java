@@ -10,6 +10,7 @@ import org.gavel.desktop.screens.auctions.AuctionRow.State;
 import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.screens.sale.AuctionProgress;
 import org.gavel.desktop.screens.sale.LotRow;
+import org.gavel.desktop.screens.sale.MyLots;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.SalePhase;
@@ -39,7 +40,8 @@ final class BoardRows {
         boolean newer = lot != null && (!lot.isOpen() || lot.bids() >= info.bids());
         // An auction that ended without events and without bids has no price.
         long price = newer ? lot.priceCents() : (over ? info.bids() > 0 : info.isReported()) ? info.priceCents() : -1;
-        String leader = newer ? single.highBidder(lot) : info.leader() == null ? "" : PlainText.line(info.leader());
+        String leader =
+                newer ? single.names().highBidder(lot) : info.leader() == null ? "" : PlainText.line(info.leader());
         boolean belowReserve = newer && lot.bids() > 0 && Boolean.FALSE.equals(lot.reserveMet());
         long leftMs = over ? 0 : leftMs(info, progress, clock, view);
         // A clock that nobody has reported yet is about to start, unless the auction is known to be in trouble.
@@ -107,22 +109,22 @@ final class BoardRows {
                 info.auctionId(),
                 PlainText.line(!sale.isKnown() ? info.title() : sale.info().title()),
                 prepared ? State.PREPARED : state,
-                !sale.isKnown() ? -1 : sale.boardPriceCents(),
+                !sale.isKnown() ? -1 : sale.totals().boardPriceCents(),
                 "",
-                !sale.isKnown() ? info.bids() : sale.bids(),
+                !sale.isKnown() ? info.bids() : sale.totals().bids(),
                 -1,
                 over ? 0 : -1,
                 !over && Countdown.standsStill(info, view),
                 !over && sale.isOutOfReach(),
                 false,
                 mine,
-                !over ? "" : !sale.isKnown() ? "ended" : sale.soldSummary(),
+                !over ? "" : !sale.isKnown() ? "ended" : sale.totals().soldSummary(),
                 !sale.isKnown() ? MoneyFormat.PLAIN : sale.money(),
                 true);
     }
 
     private static Mine mine(SaleModel sale, boolean over) {
-        SaleModel.MyLots own = sale.mine();
+        MyLots own = MyLots.of(sale);
         if (own.outbid() > 0) {
             return Mine.OUTBID;
         }

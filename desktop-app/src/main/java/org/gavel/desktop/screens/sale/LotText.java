@@ -74,9 +74,9 @@ public final class LotText {
                 .filter(one -> one.uid().equals(bid.bidder()))
                 .findFirst()
                 .map(BidderInfo::paddle)
-                .map(paddle -> sale.nameOf(paddle).isEmpty()
+                .map(paddle -> sale.names().of(paddle).isEmpty()
                         ? "paddle " + paddle
-                        : sale.nameOf(paddle) + " (paddle " + paddle + ")")
+                        : sale.names().of(paddle) + " (paddle " + paddle + ")")
                 .orElse(PlainText.line(bid.shownName()));
     }
 }

@@ -126,7 +126,9 @@ public final class LotViews {
                         "You won it. To pay, before any correction: "
                                 + sale.money().format(sale.toPay(lot));
                     case BOUGHT -> "You have " + sale.purchases(lot).size() + " on your bill.";
-                    default -> row.mine().statusOr(othersStatus(sale, lot), sale.highBidder(lot), price);
+                    default ->
+                        row.mine()
+                                .statusOr(othersStatus(sale, lot), sale.names().highBidder(lot), price);
                 };
         return calls.isEmpty() ? standing : "G" + calls.substring(1) + "! " + standing;
     }
@@ -141,7 +143,9 @@ public final class LotViews {
                     : isSoldOut(lot) ? "Sold out." : lot.isOpen() ? "Buy it at the fixed price." : "No longer on sale.";
         }
         if (lot.isOpen()) {
-            return lot.bids() == 0 ? "No bids yet." : "High bidder: " + sale.highBidder(lot);
+            return lot.bids() == 0
+                    ? "No bids yet."
+                    : "High bidder: " + sale.names().highBidder(lot);
         }
         if (isWaiting(lot)) {
             return lot.buyNowCents() == null
@@ -149,7 +153,7 @@ public final class LotViews {
                     : "Not open yet. Buy-now price: " + sale.money().format(lot.buyNowCents());
         }
         return lot.isSold()
-                ? "At the hammer: sold to " + sale.highBidder(lot)
+                ? "At the hammer: sold to " + sale.names().highBidder(lot)
                 : "At the hammer: not sold (" + lot.state() + ")";
     }
 
@@ -199,7 +203,7 @@ public final class LotViews {
                                         ? "You will be notified when it opens."
                                         : "Star it to be notified when it opens.");
             case SOLD ->
-                name + " was sold to " + sale.highBidder(lot) + " for "
+                name + " was sold to " + sale.names().highBidder(lot) + " for "
                         + sale.money().format(lot.priceCents());
             case PASSED, WITHDRAWN -> name + " was " + lot.state() + ".";
         };
@@ -221,15 +225,15 @@ public final class LotViews {
         offer.purchases().forEach(one -> counts.merge(one.paddle(), 1, Integer::sum));
         String shown = counts.entrySet().stream()
                 .limit(BUYERS_SHOWN)
-                .map(one ->
-                        ReadingOrder.leftToRight(("Paddle " + one.getKey() + " " + sale.nameOf(one.getKey())).strip())
-                                + (one.getValue() == 1 ? "" : " × " + one.getValue()))
+                .map(one -> ReadingOrder.leftToRight(
+                                ("Paddle " + one.getKey() + " " + sale.names().of(one.getKey())).strip())
+                        + (one.getValue() == 1 ? "" : " × " + one.getValue()))
                 .collect(Collectors.joining("\n"));
         return shown + (counts.size() > BUYERS_SHOWN ? "\nand " + (counts.size() - BUYERS_SHOWN) + " more" : "");
     }
 
     public static String participants(SaleModel sale, ItemView item) {
-        List<String> names = sale.isKnown() ? sale.bidderNames() : List.of();
+        List<String> names = sale.isKnown() ? sale.names().all() : List.of();
         if (names.isEmpty()) {
             return item.clock().equals(ItemView.Clock.ENDED)
                     ? ""

@@ -20,14 +20,15 @@ record UnansweredBid(String lot, long amountCents, long afterSeq, MoneyFormat mo
     static UnansweredBid of(SaleModel sale, String lot, long amountCents, MoneyFormat money) {
         long seq = sale == null
                 ? 0
-                : sale.ownBidEvents(lot).mapToLong(AuctionEvent::seq).max().orElse(0);
+                : sale.events().ownBids(lot).mapToLong(AuctionEvent::seq).max().orElse(0);
         return new UnansweredBid(lot, amountCents, seq, money);
     }
 
     /** Returns the outcome if the sale shows it. */
     Optional<Resolution> resolve(SaleModel sale) {
         String bid = "Your bid of " + money.format(amountCents);
-        AuctionEvent own = sale.ownBidEvents(lot)
+        AuctionEvent own = sale.events()
+                .ownBids(lot)
                 .filter(event -> event.seq() > afterSeq && event.outcome().amountCents() == amountCents)
                 .reduce((later, earlier) -> earlier)
                 .orElse(null);

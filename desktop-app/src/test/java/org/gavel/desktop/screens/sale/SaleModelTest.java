@@ -39,7 +39,7 @@ class SaleModelTest {
         update(lots.end(1, "sold"));
         assertThat(notifications())
                 .containsExactly("You won lot 1, Thing 1: Sold to you for 30.00 (33.00 with the premium)");
-        assertThat(sale.mine().summary(sale.money())).isEqualTo("Won 1, to pay 33.00 before any correction");
+        assertThat(MyLots.of(sale).summary(sale.money())).isEqualTo("Won 1, to pay 33.00 before any correction");
     }
 
     @Test
@@ -62,7 +62,7 @@ class SaleModelTest {
                 .open(1)
                 .bid(1, SampleSale.NOA, 2_000)
                 .end(1, "sold"));
-        assertThat(sale.soldSummary()).isEqualTo("1 of 3 lots sold for 20.00 at the hammer");
+        assertThat(sale.totals().soldSummary()).isEqualTo("1 of 3 lots sold for 20.00 at the hammer");
         ItemView card = LotViews.item(sale, sale.row("1"), null, true, 0);
         assertThat(card.price().caption()).isEqualTo("Hammer price");
         assertThat(card.status()).startsWith("At the hammer: sold to noa");
@@ -87,7 +87,7 @@ class SaleModelTest {
         update(lots);
         update(lots.bid(2, SampleSale.NOA, 2_100).bid(4, SampleSale.NOA, 2_100));
         assertThat(notifications()).containsExactly("Outbid on 2 lots: 2, 4");
-        assertThat(sale.mine().summary(sale.money())).isEqualTo("Winning 3 for 60.00 · outbid on 2");
+        assertThat(MyLots.of(sale).summary(sale.money())).isEqualTo("Winning 3 for 60.00 · outbid on 2");
     }
 
     /** The user's bid and a higher one may both arrive between two updates. */
@@ -145,23 +145,24 @@ class SaleModelTest {
     void shouldShowThePaddleOnceForABidderWithoutAName() {
         LotInfo lot = new LotInfo(
                 "1", "Thing 1", null, "open", null, 2_000, 2_100, 1, SampleSale.NOA, "", 17, 0, 0, null, null);
-        assertThat(sale.highBidderWithPaddle(lot)).isEqualTo("paddle 17");
-        assertThat(sale.highBidderWithPaddle(new LotInfo(
-                        "1",
-                        "Thing 1",
-                        null,
-                        "open",
-                        null,
-                        2_000,
-                        2_100,
-                        1,
-                        SampleSale.NOA,
-                        "Noa",
-                        17,
-                        0,
-                        0,
-                        null,
-                        null)))
+        assertThat(sale.names().highBidderWithPaddle(lot)).isEqualTo("paddle 17");
+        assertThat(sale.names()
+                        .highBidderWithPaddle(new LotInfo(
+                                "1",
+                                "Thing 1",
+                                null,
+                                "open",
+                                null,
+                                2_000,
+                                2_100,
+                                1,
+                                SampleSale.NOA,
+                                "Noa",
+                                17,
+                                0,
+                                0,
+                                null,
+                                null)))
                 .isEqualTo("Noa · paddle 17");
     }
 
@@ -172,7 +173,7 @@ class SaleModelTest {
         AuctionEvent one = AuctionEvent.of("evening-1", 9, 0, Outcome.of(closing + ",\"lot\":\"2\"}"), true);
         AuctionEvent all = AuctionEvent.of("evening-1", 10, 0, Outcome.of(closing + "}"), true);
         sale.update(List.of(one, all), null, 0);
-        assertThat(sale.events().stream().map(event -> LotText.describe(event, sale)))
+        assertThat(sale.events().accepted().stream().map(event -> LotText.describe(event, sale)))
                 .containsExactly("Bidding on all open lots is closed", "Bidding on lot 2 is closed");
     }
 

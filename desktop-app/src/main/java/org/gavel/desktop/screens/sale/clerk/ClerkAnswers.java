@@ -119,7 +119,7 @@ final class ClerkAnswers {
     }
 
     private static String paddleLabel(SaleModel sale, int paddle) {
-        String name = sale.nameOf(paddle);
+        String name = sale.names().of(paddle);
         return "Paddle " + paddle + (name.isBlank() ? "" : ", " + name);
     }
 }

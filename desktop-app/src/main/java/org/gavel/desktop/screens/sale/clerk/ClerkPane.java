@@ -335,7 +335,7 @@ public final class ClerkPane extends HBox implements SaleTab {
                                                 .map(row -> row.number() + " · "
                                                         + row.lot().title())
                                                 .toList()));
-        List<String> lines = sale.events().stream()
+        List<String> lines = sale.events().accepted().stream()
                 .flatMap(event -> LotText.describe(event, sale).lines())
                 .toList();
         if (!lines.equals(eventLog.getItems())) {
@@ -381,7 +381,7 @@ public final class ClerkPane extends HBox implements SaleTab {
         return switch (sale.info().phase()) {
             case PREPARED ->
                 SaleStep.of(sale.info()) == SaleStep.START ? "Press N to start the sale" : "The sale has no lots yet";
-            case FINISHED -> "The sale has ended: " + sale.soldSummary();
+            case FINISHED -> "The sale has ended: " + sale.totals().soldSummary();
             case RUNNING, PAUSED -> sale.info().title();
         };
     }
@@ -392,7 +392,8 @@ public final class ClerkPane extends HBox implements SaleTab {
                 ? "each · " + front.lot().fixedPrice().describe() + (front.lot().isSold() ? " · closed" : "")
                 : front.lot().bids() == 0
                         ? "no bids yet"
-                        : (front.lot().isSold() ? "sold to " : "") + sale.highBidderWithPaddle(front.lot());
+                        : (front.lot().isSold() ? "sold to " : "")
+                                + sale.names().highBidderWithPaddle(front.lot());
         String reserve =
                 Boolean.FALSE.equals(front.lot().reserveMet()) && front.lot().isOpen() ? " · reserve not met" : "";
         return (front.lot().isOpen() || front.lot().isSold() ? who : front.lot().state())

@@ -46,8 +46,8 @@ final class SaleMenu extends MenuButton {
         getItems().add(new SeparatorMenuItem());
         clerkItem("Add or correct lots from a list…", () -> true, this::chooseList);
         clerkItem("Restore a withdrawn lot…", () -> !clerk.withdrawnLots().isEmpty(), clerk::restore);
-        clerkItem("Change the title…", () -> sale.get().bids() == 0, clerk::changeTitle);
-        clerkItem("Change the currency…", () -> sale.get().bids() == 0, clerk::changeCurrency);
+        clerkItem("Change the title…", () -> sale.get().totals().bids() == 0, clerk::changeTitle);
+        clerkItem("Change the currency…", () -> sale.get().totals().bids() == 0, clerk::changeCurrency);
         clerkItem("Set the closing time…", () -> sale.get().info().saleWay() == SaleWay.SILENT, clerk::setClosingTime);
         clerkItem("Move the end…", this::hasRunningClock, clerk::moveEnd);
         clerkItem("Close all lots now…", this::hasRunningClock, clerk::closeAll);

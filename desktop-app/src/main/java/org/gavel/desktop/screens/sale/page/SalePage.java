@@ -256,7 +256,7 @@ public final class SalePage extends VBox {
         state.getStyleClass().setAll("label", "chip", sale.isOver() ? "stale" : "warning");
         String own = sale.ownSummary();
         mine.setText((sale.myPaddle() == 0 ? "" : "You are paddle " + sale.myPaddle() + ". ")
-                + (own.isEmpty() ? sale.soldSummary() : own));
+                + (own.isEmpty() ? sale.totals().soldSummary() : own));
         Visibility.show(selectedTab != Tab.RESULTS, mine); // The results have their own total, with corrections.
         tabs.get(selectedTab).show(sale);
     }

@@ -1,0 +1,59 @@
+package org.gavel.desktop.screens.sale;
+
+import java.util.List;
+import java.util.Map;
+import org.gavel.protocol.client.BidderInfo;
+import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.text.PlainText;
+
+/**
+ * Names the bidders of a sale for the user.
+ *
+ * @param me the user's bidder ID
+ * @param guests the names of the event's guests by paddle
+ */
+public record BidderNames(String me, SaleInfo info, Map<Integer, String> guests) {
+    /** Returns the name that a paddle has in this sale, or else in the event, or an empty string. */
+    public String of(int paddle) {
+        BidderInfo holder = paddle(paddle);
+        return PlainText.line(
+                holder == null || holder.name().isBlank() ? guests.getOrDefault(paddle, "") : holder.name());
+    }
+
+    /** Returns the bidder with this paddle, or null. */
+    private BidderInfo paddle(int number) {
+        return info.bidders().stream()
+                .filter(one -> one.paddle() == number)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the names of all bidders in alphabetical order, with "you" for the user. */
+    public List<String> all() {
+        return info.bidders().stream()
+                .map(one -> me.equals(one.uid()) ? "you" : PlainText.line(one.name()))
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the high bidder's name, or "paddle 17" for a bidder without a name. */
+    public String highBidder(LotInfo lot) {
+        if (lot.leader() == null || me.equals(lot.leader())) {
+            return lot.leader() == null ? "" : "you";
+        }
+        boolean named = lot.leaderName() != null && !lot.leaderName().isBlank();
+        String name = named ? PlainText.line(lot.leaderName()) : PlainText.line(guests.getOrDefault(lot.paddle(), ""));
+        return name.isEmpty() ? "paddle " + lot.paddle() : name;
+    }
+
+    /**
+     * Returns the high bidder's name and paddle, as the clerk calls them out. A bidder in the room may have only a
+     * paddle.
+     */
+    public String highBidderWithPaddle(LotInfo lot) {
+        String leader = highBidder(lot);
+        String paddle = "paddle " + lot.paddle();
+        return leader.equals(paddle) ? leader : leader + " · " + paddle;
+    }
+}
