@@ -15,6 +15,7 @@ import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.LinkListener;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.multicast.OrderedReceiver;
 import org.gavel.protocol.wire.LogEntry;
@@ -68,7 +69,7 @@ final class AuctionLogReader implements LinkListener, OrderedReceiver.Sink {
         links.send(
                 auctioneer.ref(),
                 NodeReport.auctionGroup(auctioneer),
-                new Message.Attach(auctioneer.auctionId(), self.uid(), NAME, fromIndex));
+                new AuctionMessage.Attach(auctioneer.auctionId(), self.uid(), NAME, fromIndex));
     }
 
     @Override
@@ -76,9 +77,9 @@ final class AuctionLogReader implements LinkListener, OrderedReceiver.Sink {
         if (!from.equals(auctioneer.ref().peer())) {
             return;
         }
-        if (message instanceof Message.Attached attached) {
+        if (message instanceof AuctionMessage.Attached attached) {
             onAttached(attached.nextIndex());
-        } else if (message instanceof Message.Detached) {
+        } else if (message instanceof AuctionMessage.Detached) {
             fail("the node no longer serves as the auctioneer");
         } else if (message instanceof Message.Delivered delivered) {
             try {

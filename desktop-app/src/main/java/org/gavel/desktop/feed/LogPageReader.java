@@ -12,11 +12,12 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.MonitorJson;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.RequestKind;
 
 /** Asks one node for one page of a log, on a connection of its own. It runs on its host's thread. */
 final class LogPageReader implements LinkListener {
@@ -53,7 +54,7 @@ final class LogPageReader implements LinkListener {
 
     @Override
     public void onMessage(PeerId from, Address address, long group, Message message) {
-        if (from.equals(node.peer()) && message instanceof Message.Reply reply) {
+        if (from.equals(node.peer()) && message instanceof AuctionMessage.Reply reply) {
             try {
                 result.complete(MonitorJson.readPage(reply.body()));
             } catch (MalformedException e) {

@@ -2,7 +2,7 @@ package org.gavel.node.runtime;
 
 import org.gavel.node.client.Passphrases;
 import org.gavel.node.server.ServerNode;
-import org.gavel.protocol.context.NodeControl;
+import org.gavel.node.server.context.NodeControl;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.seal.Admission;
 

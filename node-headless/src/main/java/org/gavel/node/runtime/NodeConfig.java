@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.gavel.node.catalogue.postgres.PostgresConnector;
-import org.gavel.protocol.context.NodeSettings;
+import org.gavel.node.server.context.NodeSettings;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeNames;

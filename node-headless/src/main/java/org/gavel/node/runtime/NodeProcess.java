@@ -19,10 +19,10 @@ import org.gavel.node.runtime.storage.NodeDataDirectory;
 import org.gavel.node.runtime.storage.NodeFolders;
 import org.gavel.node.runtime.warmup.WarmUp;
 import org.gavel.node.server.ServerNode;
+import org.gavel.node.server.context.NodeControl;
+import org.gavel.node.server.context.NodeSettings;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
-import org.gavel.protocol.context.NodeControl;
-import org.gavel.protocol.context.NodeSettings;
 import org.gavel.protocol.context.PersistentState;
 import org.gavel.protocol.host.disk.StoreReplacedException;
 import org.gavel.protocol.host.udp.BindAddress;
@@ -312,7 +312,7 @@ public final class NodeProcess {
     }
 
     private static void log(Logger log, TraceEvent event) {
-        log.info("{} {} {}: {}", event.protocol(), event.kind(), event.groupName(), event.sentence());
+        log.info("{} {} {}: {}", event.protocol(), event.kind(), event.groupName("auction"), event.sentence());
     }
 
     private static void shutDownGracefully(UdpHost host, ServerNode node) {

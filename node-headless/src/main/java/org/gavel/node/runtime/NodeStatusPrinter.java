@@ -3,11 +3,12 @@ package org.gavel.node.runtime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.gavel.node.server.account.NodeSummary;
+import org.gavel.node.server.context.NodeSummary;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.identity.NodeNames;
+import org.gavel.protocol.monitor.AuctionTraceKind;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.trace.TraceEvent;
@@ -55,7 +56,7 @@ final class NodeStatusPrinter {
     void onTraceEvent(TraceEvent event) {
         names.learn(event);
         elections.add(event);
-        if (event.is(TraceKind.CATALOGUE_DOWN) || event.is(TraceKind.CATALOGUE_UP)) {
+        if (event.is(AuctionTraceKind.CATALOGUE_DOWN) || event.is(AuctionTraceKind.CATALOGUE_UP)) {
             databaseLines.add(PlainText.line("this node " + event.sentence()));
         }
     }

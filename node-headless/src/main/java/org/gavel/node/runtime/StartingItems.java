@@ -14,7 +14,7 @@ import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.catalogue.ItemsFile;
 import org.gavel.node.catalogue.lots.LotsFileException;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
-import org.gavel.node.server.account.NodeSummary;
+import org.gavel.node.server.context.NodeSummary;
 import org.gavel.node.server.recovery.StoredEvent;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.items.CatalogueItem;

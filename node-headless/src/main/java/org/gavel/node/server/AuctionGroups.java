@@ -10,6 +10,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.membership.Membership;
 import org.gavel.protocol.membership.Origin;
 import org.gavel.protocol.membership.OtherGroups;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 
 /** Shows the auctions that this node serves to its ring, which knows them only as other groups. */
@@ -76,7 +77,7 @@ record AuctionGroups(Auctions auctions, Membership membership, LookupHandler loo
     public void onMessage(Origin from, Message message) {
         if (message instanceof Message.Over over) {
             auctions.onOver(from.node(), from.group(), over, membership.isReplaced());
-        } else if (!(message instanceof Message.Attach && lookups.answerAttachWithResult(from.node(), from.group()))) {
+        } else if (!(message instanceof AuctionMessage.Attach && lookups.answerAttachWithResult(from.node(), from.group()))) {
             auctions.onMessage(from.peer(), from.node(), from.group(), message);
         }
     }

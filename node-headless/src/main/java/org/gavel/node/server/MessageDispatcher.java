@@ -13,6 +13,7 @@ import org.gavel.protocol.membership.MessageRouter;
 import org.gavel.protocol.membership.Origin;
 import org.gavel.protocol.membership.RingNode;
 import org.gavel.protocol.membership.RingParticipant;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 
 /** Adds the auction house's handlers to the {@link MessageRouter}. They run after the ring's own. */
@@ -53,40 +54,41 @@ final class MessageDispatcher {
         router.on(Message.LossQuery.class, (from, query) -> losses.onQuery(from.node(), from.group(), query));
 
         // Between the manager and the nodes of an auction
-        router.on(Message.Assign.class, (from, assign) -> auctions.onAssign(from.node(), from.group(), assign));
-        router.on(Message.Recover.class, (from, recover) -> auctions.onRecover(from.node(), from.group(), recover));
-        router.onManager(Message.AssignReply.class, (from, reply) -> current.auctionManager()
+        router.on(AuctionMessage.Assign.class, (from, assign) -> auctions.onAssign(from.node(), from.group(), assign));
+        router.on(AuctionMessage.Recover.class, (from, recover) -> auctions.onRecover(from.node(), from.group(), recover));
+        router.onManager(AuctionMessage.AssignReply.class, (from, reply) -> current.auctionManager()
                 .onAssignReply(from.node(), reply));
-        router.onManager(Message.ActiveReport.class, this::onActiveReport);
-        router.onManager(Message.NeedMember.class, (from, need) -> current.auctionManager()
+        router.onManager(AuctionMessage.ActiveReport.class, this::onActiveReport);
+        router.onManager(AuctionMessage.NeedMember.class, (from, need) -> current.auctionManager()
                 .onNeedMember(from.node(), need));
         router.onManager(
-                Message.Finished.class,
+                AuctionMessage.Finished.class,
                 (from, finished) -> current.auctionManager().settlement().onFinished(from.node(), finished));
 
         // Clients, operators and monitors
-        router.on(Message.Lookup.class, (from, lookup) -> lookups.onLookup(from.node(), lookup));
-        router.on(Message.LookupReply.class, (from, reply) -> lookups.onLookupReply(reply));
-        router.on(Message.LookupReply.class, (from, reply) -> auctions.onActiveNamed(reply));
-        router.on(Message.Request.class, (from, request) -> api.requests().onRequest(from.node(), request));
+        router.on(AuctionMessage.Lookup.class, (from, lookup) -> lookups.onLookup(from.node(), lookup));
+        router.on(AuctionMessage.LookupReply.class, (from, reply) -> lookups.onLookupReply(reply));
+        router.on(AuctionMessage.LookupReply.class, (from, reply) -> auctions.onActiveNamed(reply));
+        router.on(AuctionMessage.Request.class, (from, request) -> api.requests().onRequest(from.node(), request));
         router.on(Message.Fault.class, (from, fault) -> api.faults().onFault(from.node(), fault));
         router.on(Message.KeptDown.class, (from, news) -> health.keptDown().onKeptDown(news));
         router.on(Message.FaultSurvey.class, (from, survey) -> api.faults()
                 .onSurvey(from.node(), survey, health.keptDown()));
         router.on(Message.Subscribe.class, (from, subscribe) -> api.status().onSubscribe(from.node(), subscribe));
         router.on(Message.Recall.class, (from, recall) -> api.watchers().recall(from.node(), recall));
-        router.on(Message.CopyReport.class, (from, report) -> api.replicas().onReport(from.node(), report));
+        router.on(AuctionMessage.CopyReport.class, (from, report) -> api.replicas().onReport(from.node(), report));
     }
 
     /**
      * Handles what also concerns a node that has stopped voting, and returns true if the message needs nothing more.
      */
     boolean handleContinuation(Origin from, Message message) {
+        if (message instanceof AuctionMessage.Request request) {
+            return continuations.onRequest(from.node(), request);
+        } else if (message instanceof AuctionMessage.Reply reply) {
+            continuations.onReply(reply);
+        }
         switch (message.type()) {
-            case REQUEST -> {
-                return continuations.onRequest(from.node(), (Message.Request) message);
-            }
-            case REPLY -> continuations.onReply((Message.Reply) message);
             case ANNOUNCE -> continuations.onViewHeard(((Message.Announce) message).view());
             case HELLO -> continuations.onViewHeard(((Message.Hello) message).view());
             case HELLO_REPLY -> continuations.onViewHeard(((Message.HelloReply) message).view());
@@ -110,7 +112,7 @@ final class MessageDispatcher {
     }
 
     /** The manager itself monitors every follower that the auctioneer's report does not list. */
-    private void onActiveReport(Origin from, Message.ActiveReport report) {
+    private void onActiveReport(Origin from, AuctionMessage.ActiveReport report) {
         current.auctionManager().onActiveReport(from.node(), report);
         participant.monitorPeers();
     }

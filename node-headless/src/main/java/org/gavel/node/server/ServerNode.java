@@ -3,20 +3,20 @@ package org.gavel.node.server;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.node.catalogue.store.StoreExecutor;
-import org.gavel.node.server.account.NodeSummary;
 import org.gavel.node.server.api.CurrentRing;
 import org.gavel.node.server.api.NodeApi;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.catalogue.ExternalCatalogue;
+import org.gavel.node.server.context.NodeControl;
+import org.gavel.node.server.context.NodeSettings;
+import org.gavel.node.server.context.NodeSummary;
 import org.gavel.node.server.manager.AuctionManager;
 import org.gavel.node.server.recovery.Continuations;
 import org.gavel.node.server.recovery.OwnCopy;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.context.NodeContext;
-import org.gavel.protocol.context.NodeControl;
-import org.gavel.protocol.context.NodeSettings;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.host.DatagramReceiver;
@@ -72,11 +72,11 @@ public final class ServerNode {
         this.control = control;
         this.items = List.copyOf(items);
         this.database = database;
-        ringNode = new RingNode<>(settings, host, control, RingState::new);
+        ringNode = new RingNode<>(settings.ring(), host, control, RingState::new);
         context = ringNode.context();
         participant = ringNode.participant();
-        current = new CurrentRing(participant);
-        auctions = new Auctions(context, new AuctionsListener());
+        current = new CurrentRing(participant, settings);
+        auctions = new Auctions(context, settings.extendWindowMs(), new AuctionsListener());
         api = NodeApi.create(context, current, auctions, ringNode.links(), control);
         ownCopy = new OwnCopy(context, current, auctions, control.computer());
         continuations = new Continuations(context, current, auctions, ownCopy);
@@ -198,7 +198,7 @@ public final class ServerNode {
     private final class Application implements RingApplication<RingState> {
         @Override
         public ManagerDuties dutiesIn(RingGroup<RingState> ring) {
-            return new AuctionManager(context, ring, items, database);
+            return new AuctionManager(context, current.settings(), ring, items, database);
         }
 
         @Override

@@ -14,6 +14,7 @@ import java.util.Random;
 import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.DatagramHeader;
 import org.gavel.protocol.wire.Message;
@@ -93,7 +94,7 @@ class HostileDatagramsIT {
 
     /** A well-formed datagram of nobody the nodes know: a lookup, unreliable. */
     private static byte[] real(long cluster) {
-        byte[] frame = new MessageCodec().encode(0, new Message.Lookup(7, null));
+        byte[] frame = new MessageCodec().encode(0, new AuctionMessage.Lookup(7, null));
         byte[] bytes = new byte[DatagramHeader.BYTES + 2 + frame.length];
         new DatagramHeader(0, cluster, new PeerId(new Uid(77), 1), PeerId.UNKNOWN, 0, 0, 0, 0, 0).write(bytes);
         DatagramCodec.putMessage(bytes, DatagramHeader.BYTES, frame);

@@ -8,6 +8,8 @@ import org.gavel.protocol.host.simulation.Sent;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.wire.DatagramHeader;
 import org.gavel.protocol.wire.MessageType;
+import org.gavel.protocol.wire.WireType;
+import org.gavel.protocol.wire.WireTypes;
 
 /** Counts datagrams by the type of their first message. A broadcast is one datagram. */
 final class DatagramCount {
@@ -52,7 +54,7 @@ final class DatagramCount {
     }
 
     private static String nameOf(byte code) {
-        MessageType type = MessageType.ofCode(code);
-        return type == null ? "others" : type.name();
+        WireType type = WireTypes.ofCode(code);
+        return type == null ? "others" : type.toString();
     }
 }

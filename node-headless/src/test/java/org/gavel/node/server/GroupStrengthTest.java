@@ -15,6 +15,7 @@ import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.FailureCause;
@@ -289,7 +290,7 @@ class GroupStrengthTest {
         NodeRef next = inm.node.ring().state().duties().idleNodes().get(0);
         Running busy = cluster.idle().stream().filter(n -> n.uid().equals(next.uid())).findFirst().orElseThrow();
         DirectoryEntry auction = inm.node.ring().state().directory().auction(lamp).orElseThrow();
-        busy.host.execute(() -> busy.node.auctions().onAssign(inm.node.self(), 99, new Message.Assign(inm.node.ring().view().id(), inm.node.ring().group().epoch(),
+        busy.host.execute(() -> busy.node.auctions().onAssign(inm.node.self(), 99, new AuctionMessage.Assign(inm.node.ring().view().id(), inm.node.ring().group().epoch(),
             "vase-98", auction.group().members(), List.of(), auction.assignment().item().toJson().toString(), 60_000, new Uid(1), "sela")));
         cluster.followers(lamp).get(0).host.crash();
 
@@ -344,7 +345,7 @@ class GroupStrengthTest {
         NodeRef self = newcomer.node.self();
         NodeRef sender = new NodeRef(self.uid(), self.incarnation(), self.address(), "", ProcessIdentity.UNKNOWN);
         long logId = cluster.group(newcomer, lamp).logId();
-        inm.host.execute(() -> inm.node.auctionManager().onAssignReply(sender, new Message.AssignReply(lamp, true, "", logId)));
+        inm.host.execute(() -> inm.node.auctionManager().onAssignReply(sender, new AuctionMessage.AssignReply(lamp, true, "", logId)));
         cluster.await("it counts", () -> cluster.isWhole(lamp), 5_000);
 
         assertThat(cluster.group(cluster.active(lamp), lamp).group().committedConfiguration().acceptors()).extracting(Acceptor::node).contains(self);
@@ -364,7 +365,7 @@ class GroupStrengthTest {
             ReplicatedGroup log = inm.node.ring().group();
             // While a view is on its way commands wait behind it; they go with the epoch.
             log.reconfigure(log.committedConfiguration().acceptors(), log.committedConfiguration().payload());
-            inm.node.auctionManager().onNeedMember(active, new Message.NeedMember(lamp, 1, counted, List.of(lost.uid())));
+            inm.node.auctionManager().onNeedMember(active, new AuctionMessage.NeedMember(lamp, 1, counted, List.of(lost.uid())));
             log.takeOver(log.highestEpoch() + 1);
         });
 

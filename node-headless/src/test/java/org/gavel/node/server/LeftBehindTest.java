@@ -16,6 +16,7 @@ import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.replication.Configuration;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.FailureCause;
@@ -220,11 +221,11 @@ class LeftBehindTest {
         return cluster.inm().node.ring().state().directory().auction(lamp).orElseThrow().assignment().group();
     }
 
-    private Message.Assign lateAssignment(String lamp) {
+    private AuctionMessage.Assign lateAssignment(String lamp) {
         RingGroup<RingState> ring = cluster.inm().node.ring();
         DirectoryEntry entry = ring.state().directory().auction(lamp).orElseThrow();
         Assignment given = entry.assignment();
-        return new Message.Assign(ring.view().id(), ring.group().epoch(), lamp, entry.group().members(), List.of(), given.item().toJson().toString(),
+        return new AuctionMessage.Assign(ring.view().id(), ring.group().epoch(), lamp, entry.group().members(), List.of(), given.item().toJson().toString(),
             given.durationMs(), given.seller(), given.sellerName());
     }
 

@@ -14,6 +14,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -139,7 +140,7 @@ class NamesakeTest {
         NodeRef client = listening(codes);
         Running node = cluster.idle().get(0);
         for (long group : List.of(own + 4711, own)) {
-            node.host.execute(() -> node.node.auctions().onMessage(client.peer(), client, group, new Message.Attach(LAMP, client.uid(), "olga", 0)));
+            node.host.execute(() -> node.node.auctions().onMessage(client.peer(), client, group, new AuctionMessage.Attach(LAMP, client.uid(), "olga", 0)));
             cluster.run(100);
         }
 
@@ -150,7 +151,7 @@ class NamesakeTest {
         SimulatedHost host = cluster.net.newHost("client");
         NodeRef client = new NodeRef(new Uid(0xC11E), host.wallClockMs(), host.address(), "client", ProcessIdentity.UNKNOWN);
         host.start(new LinkLayer(host, client, SimulatedCluster.NAME,
-            (from, address, group, message) -> codes.add(((Message.Detached) message).code())));
+            (from, address, group, message) -> codes.add(((AuctionMessage.Detached) message).code())));
         return client;
     }
 

@@ -21,6 +21,7 @@ import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.link.LinkLayer;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.ClusterKey;
 import org.gavel.protocol.seal.IdentityKey;
@@ -135,7 +136,7 @@ class OwnedNamesTest {
         submit(host, links, auctioneer, group, anna.uid(), AuctionCommand.bid(500_000, ""));
         submit(host, links, auctioneer, group, mallory.uid(), Attendance.join("Bert"));
 
-        assertThat(heard).hasSize(2).allSatisfy(one -> assertThat(((Message.Detached) one).code())
+        assertThat(heard).hasSize(2).allSatisfy(one -> assertThat(((AuctionMessage.Detached) one).code())
                 .isEqualTo("refused"));
         assertThat(auctioneer.inside().auctionGroup().committedIndex()).isEqualTo(entries);
     }

@@ -7,14 +7,15 @@ import java.util.List;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.context.NodeSettings;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.StartRequest;
-import org.gavel.protocol.context.NodeSettings;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.membership.Membership;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
@@ -245,7 +246,7 @@ class PowerCutTest {
         Running manager = cluster.inm();
         DirectoryEntry lamp =
                 manager.node.ring().state().directory().auction(LAMP).orElseThrow();
-        Message.Assign first = new Message.Assign(
+        AuctionMessage.Assign first = new AuctionMessage.Assign(
                 manager.node.ring().view().id(),
                 1,
                 LAMP,

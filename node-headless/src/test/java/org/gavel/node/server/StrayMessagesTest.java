@@ -19,6 +19,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
@@ -51,10 +52,10 @@ class StrayMessagesTest {
     @Test
     void shouldDropWhatAStrangerSaysToTheInm() {
         Running inm = cluster.inm();
-        forge(inm, new Message.Finished(LAMP, soldTo("forger")));
-        forge(inm, new Message.ActiveReport(LAMP, 99, forger, List.of(forger.uid()), 1, forger.uid(), "forger", 1, 0, "over", List.of()));
-        forge(inm, new Message.NeedMember(LAMP, 99, List.of(), before.group().members().stream().map(NodeRef::uid).toList()));
-        forge(inm, new Message.AssignReply(LAMP, true, "", 7));
+        forge(inm, new AuctionMessage.Finished(LAMP, soldTo("forger")));
+        forge(inm, new AuctionMessage.ActiveReport(LAMP, 99, forger, List.of(forger.uid()), 1, forger.uid(), "forger", 1, 0, "over", List.of()));
+        forge(inm, new AuctionMessage.NeedMember(LAMP, 99, List.of(), before.group().members().stream().map(NodeRef::uid).toList()));
+        forge(inm, new AuctionMessage.AssignReply(LAMP, true, "", 7));
 
         assertThat(entry()).as("the ring's word on the auction").isEqualTo(before);
         assertThat(inm.node.auctionManager().strays().count()).isEqualTo(4);
@@ -65,9 +66,9 @@ class StrayMessagesTest {
     void shouldDropWhatAStrangerSaysToAnAuctionsNodes() {
         Running active = cluster.active(LAMP);
         for (Running member : cluster.alive()) {
-            forge(member, new Message.Assign(new ViewId(1, 99, 99), 99, "vase-9", List.of(forger), List.of(), before.assignment().item().toJson().toString(), 60_000,
+            forge(member, new AuctionMessage.Assign(new ViewId(1, 99, 99), 99, "vase-9", List.of(forger), List.of(), before.assignment().item().toJson().toString(), 60_000,
                 forger.uid(), "forger"));
-            forge(member, new Message.Replacement(LAMP, forger, 7));
+            forge(member, new AuctionMessage.Replacement(LAMP, forger, 7));
         }
 
         assertThat(cluster.isWhole(LAMP)).isTrue();
@@ -82,9 +83,9 @@ class StrayMessagesTest {
         Running inm = cluster.inm();
         NodeRef follower = cluster.followers(LAMP).get(0).node.self();
         inm.host.execute(() -> {
-            inm.node.auctionManager().settlement().onFinished(follower, new Message.Finished(LAMP, soldTo("follower")));
+            inm.node.auctionManager().settlement().onFinished(follower, new AuctionMessage.Finished(LAMP, soldTo("follower")));
             inm.node.auctionManager().onActiveReport(follower, report(follower, before.group().epoch()));
-            inm.node.auctionManager().onNeedMember(follower, new Message.NeedMember(LAMP, before.group().epoch(), List.of(follower.uid()), List.of()));
+            inm.node.auctionManager().onNeedMember(follower, new AuctionMessage.NeedMember(LAMP, before.group().epoch(), List.of(follower.uid()), List.of()));
         });
         cluster.run(1_000);
 
@@ -103,8 +104,8 @@ class StrayMessagesTest {
         long strays = inm.node.auctionManager().strays().count();
         inm.host.execute(() -> {
             inm.node.auctionManager().onActiveReport(old.node.self(), report(old.node.self(), before.group().epoch()));
-            inm.node.auctionManager().settlement().onFinished(old.node.self(), new Message.Finished(LAMP, soldTo("old")));
-            inm.node.auctionManager().onNeedMember(old.node.self(), new Message.NeedMember(LAMP, before.group().epoch(), List.of(old.uid()), List.of()));
+            inm.node.auctionManager().settlement().onFinished(old.node.self(), new AuctionMessage.Finished(LAMP, soldTo("old")));
+            inm.node.auctionManager().onNeedMember(old.node.self(), new AuctionMessage.NeedMember(LAMP, before.group().epoch(), List.of(old.uid()), List.of()));
         });
         cluster.run(1_000);
 
@@ -121,7 +122,7 @@ class StrayMessagesTest {
         ViewId view = old.node.ring().view().id();
         old.host.crash();
         cluster.settle();
-        idle.host.execute(() -> idle.node.auctions().onAssign(old.node.self(), 77, new Message.Assign(view, epoch, "vase-9", before.group().members(), List.of(),
+        idle.host.execute(() -> idle.node.auctions().onAssign(old.node.self(), 77, new AuctionMessage.Assign(view, epoch, "vase-9", before.group().members(), List.of(),
             before.assignment().item().toJson().toString(), 60_000, new Uid(1), "sela")));
         cluster.run(100);
 
@@ -180,7 +181,7 @@ class StrayMessagesTest {
         return new String(Outcome.of("closed", Outcome.Result.ACCEPTED, Uid.NOBODY, name, 1, Standing.NONE, true, "").toJson(), StandardCharsets.UTF_8);
     }
 
-    private static Message.ActiveReport report(NodeRef active, long epoch) {
-        return new Message.ActiveReport(LAMP, epoch, active, List.of(active.uid()), 1, active.uid(), active.name(), 1, 0, "over", List.of());
+    private static AuctionMessage.ActiveReport report(NodeRef active, long epoch) {
+        return new AuctionMessage.ActiveReport(LAMP, epoch, active, List.of(active.uid()), 1, active.uid(), active.name(), 1, 0, "over", List.of());
     }
 }

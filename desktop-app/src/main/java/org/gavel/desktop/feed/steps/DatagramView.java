@@ -9,6 +9,7 @@ import org.gavel.protocol.wire.DatagramHeader;
 import org.gavel.protocol.wire.Envelope;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageType;
+import org.gavel.protocol.wire.WireType;
 
 /**
  * A datagram in flight, as the production codec reads it.
@@ -26,7 +27,7 @@ public record DatagramView(
         DatagramHeader header,
         List<Envelope> messages,
         int part,
-        MessageType fragmentOf,
+        WireType fragmentOf,
         long ring,
         boolean held,
         boolean doomed) {
@@ -42,7 +43,7 @@ public record DatagramView(
     public Optional<Envelope> main() {
         return messages.stream()
                 .min(Comparator.comparing((Envelope each) ->
-                                StepFilter.isRoutine(each.message().type()))
+                                StepFilter.isRoutine(each.message().wireType()))
                         .thenComparing(each -> groupOf(each) == Links.RING_GROUP)
                         .thenComparing(each -> each.message() instanceof Message.TookOver)
                         .thenComparing(each -> each.message() instanceof Message.Append append && append.count() == 0));

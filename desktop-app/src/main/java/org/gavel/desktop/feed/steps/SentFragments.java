@@ -8,6 +8,8 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.DatagramHeader;
 import org.gavel.protocol.wire.MessageType;
+import org.gavel.protocol.wire.WireType;
+import org.gavel.protocol.wire.WireTypes;
 
 /** Joins fragments as they are sent, so that each can be shown with its whole message. Routine is not kept. */
 final class SentFragments {
@@ -32,7 +34,7 @@ final class SentFragments {
                 || find(header).isPresent()) {
             return;
         }
-        MessageType type = typeIfFirst(bytes);
+        WireType type = typeIfFirst(bytes);
         Part previous = type == null
                 ? parts.get(Key.of(header, header.sequence() - 1))
                 : StepFilter.isRoutine(type)
@@ -51,8 +53,8 @@ final class SentFragments {
     }
 
     /** Returns the message's type, or null unless this is its first fragment. */
-    static MessageType typeIfFirst(byte[] fragment) {
-        return offset(fragment) == 0 ? MessageType.ofCode(fragment[PAYLOAD_AT]) : null;
+    static WireType typeIfFirst(byte[] fragment) {
+        return offset(fragment) == 0 ? WireTypes.ofCode(fragment[PAYLOAD_AT]) : null;
     }
 
     private static int offset(byte[] fragment) {

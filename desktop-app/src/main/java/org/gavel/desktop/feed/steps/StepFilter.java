@@ -1,7 +1,9 @@
 package org.gavel.desktop.feed.steps;
 
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessageType;
 import org.gavel.protocol.wire.MessageType;
+import org.gavel.protocol.wire.WireType;
 
 /**
  * Decides what the user sees, and therefore where a step stops.
@@ -19,22 +21,26 @@ public record StepFilter(boolean routine, boolean ringLog) {
     public boolean isRoutine(DatagramView datagram) {
         return datagram.fragmentOf() == null
                 ? datagram.messages().stream()
-                        .allMatch(each -> isRoutine(each.message().type(), datagram.groupOf(each)))
+                        .allMatch(each -> isRoutine(each.message().wireType(), datagram.groupOf(each)))
                 : isRoutine(datagram.fragmentOf());
     }
 
-    private boolean isRoutine(MessageType type, long group) {
+    private boolean isRoutine(WireType type, long group) {
         boolean replicates = type == MessageType.APPEND || type == MessageType.HELD;
         return isRoutine(type) || replicates && !ringLog && group == Links.RING_GROUP;
     }
 
-    static boolean isRoutine(MessageType type) {
-        return switch (type) {
+    static boolean isRoutine(WireType type) {
+        if (type instanceof AuctionMessageType ofAuctions) {
+            return switch (ofAuctions) {
+                case ASSIGN, ASSIGN_REPLY, ATTACHED, RECOVER, FINISHED -> false;
+                default -> true;
+            };
+        }
+        return switch ((MessageType) type) {
             case HELLO,
                     HELLO_REPLY,
                     ANNOUNCE,
-                    LOOKUP,
-                    LOOKUP_REPLY,
                     HEARTBEAT,
                     PROBE,
                     PROBE_REPLY,
@@ -49,15 +55,6 @@ public record StepFilter(boolean routine, boolean ringLog) {
                     MULTICAST,
                     MULTICAST_ACK,
                     STABILITY,
-                    ACTIVE_REPORT,
-                    COPY_REPORT,
-                    NEED_MEMBER,
-                    REPLACEMENT,
-                    REQUEST,
-                    REPLY,
-                    CROWD_REPLY,
-                    ATTACH,
-                    DETACHED,
                     NOTICE,
                     DELIVERED_UP_TO,
                     SUBSCRIBE,

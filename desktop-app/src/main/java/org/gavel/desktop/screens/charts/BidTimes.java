@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import org.gavel.desktop.ui.BoardLine;
+import org.gavel.protocol.monitor.TracedCommit;
 import org.gavel.protocol.trace.TraceEvent;
 
 /**
@@ -23,7 +24,7 @@ final class BidTimes {
 
     void addAll(List<TraceEvent> events) {
         for (TraceEvent event : events) {
-            if (event.bid() != null && event.bid().accepted()) {
+            if (TracedCommit.of(event).bid() != null && TracedCommit.of(event).bid().accepted()) {
                 add(event.atMs());
             }
         }

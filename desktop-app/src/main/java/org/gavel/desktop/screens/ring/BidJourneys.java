@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TracedCommit;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 
@@ -103,9 +104,9 @@ final class BidJourneys {
         if (trace.submitted == null || !trace.submitted.node().equals(committed.node())) {
             return;
         }
-        if (committed.bid() != null) {
-            trace.cents = committed.bid().amountCents();
-            trace.accepted = committed.bid().accepted();
+        if (TracedCommit.of(committed).bid() != null) {
+            trace.cents = TracedCommit.of(committed).bid().amountCents();
+            trace.accepted = TracedCommit.of(committed).bid().accepted();
             shareMessagesOfPreviousEntry(committed, trace);
         } else {
             trace.submitted = null;

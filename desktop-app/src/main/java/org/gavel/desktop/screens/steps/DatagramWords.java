@@ -109,7 +109,7 @@ record DatagramWords(PausedInstant instant, Function<String, MoneyFormat> moneyO
 
     static String purpose(DatagramView datagram) {
         return datagram.main()
-                .map(envelope -> MessagePurposes.of(envelope.message().type()))
+                .map(envelope -> MessagePurposes.of(envelope.message()))
                 .orElse(
                         datagram.header().has(DatagramHeader.FRAGMENT)
                                 ? "This is a part of a message that is too long for one datagram."

@@ -1,18 +1,18 @@
 package org.gavel.desktop.screens.steps;
 
-import org.gavel.protocol.wire.MessageType;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.wire.Message;
 
 /** Says in one sentence what each message is for. */
 final class MessagePurposes {
     private MessagePurposes() {}
 
-    static String of(MessageType type) {
-        return switch (type) {
+    static String of(Message message) {
+        return switch (message.type()) {
+            case APPLICATION -> ofAuctions((AuctionMessage) message);
             case HELLO -> "A starting node looks for the cluster.";
             case HELLO_REPLY -> "A member tells a newcomer who the manager is.";
             case ANNOUNCE -> "The manager announces that its cluster exists.";
-            case LOOKUP -> "A client looks for the manager or an auctioneer.";
-            case LOOKUP_REPLY -> "A node tells a client whom to ask.";
             case REFUSED -> "The sender turns the receiver away.";
             case HEARTBEAT -> "The sender shows that it is still running.";
             case PROBE -> "The sender asks whether a node is still running.";
@@ -42,17 +42,6 @@ final class MessagePurposes {
             case DOUBTFUL -> "A replica cannot vouch for its stored data.";
             case JOIN_REQUEST -> "A node asks to join the ring.";
             case OVER -> "The receiver is no longer a member of this group.";
-            case ASSIGN -> "The manager gives an auction to a node.";
-            case ASSIGN_REPLY -> "A node accepts or declines an auction.";
-            case ACTIVE_REPORT, COPY_REPORT -> "A node tells the manager how its auction stands.";
-            case NEED_MEMBER -> "An auctioneer asks the manager for another node.";
-            case REPLACEMENT -> "The manager names an idle node, if there is one.";
-            case FINISHED -> "A node reports an auction's result to the manager.";
-            case REQUEST -> "A client asks the manager for something.";
-            case REPLY, CROWD_REPLY -> "A node answers a client's request.";
-            case ATTACH -> "A bidder asks to follow an auction's log.";
-            case ATTACHED -> "The auctioneer starts to send its log to a bidder.";
-            case DETACHED -> "The sender does not serve this bidder.";
             case SUBMIT -> "A bidder sends a command to the auctioneer.";
             case RESEND_FROM -> "The auctioneer asks for commands that it has missed.";
             case ANSWER -> "The auctioneer repeats its answer to a repeated command.";
@@ -71,10 +60,28 @@ final class MessagePurposes {
             case FORGOTTEN -> "An operator has removed a node permanently.";
             case PRE_VOTE -> "A voter asks whether another one lacks a leader too.";
             case PRE_VOTE_REPLY -> "A voter says whether it lacks a leader too.";
-            case RECOVER -> "The manager asks a node to continue an auction alone.";
             case LOSS_QUERY -> "The sender asks whether a node has lost its log.";
             case LOSS_REPLY -> "A node says whether it has lost its log.";
             case KEPT_DOWN -> "A machine reports a node that it does not restart.";
+        };
+    }
+
+    private static String ofAuctions(AuctionMessage message) {
+        return switch (message.wireType()) {
+            case LOOKUP -> "A client looks for the manager or an auctioneer.";
+            case LOOKUP_REPLY -> "A node tells a client whom to ask.";
+            case ASSIGN -> "The manager gives an auction to a node.";
+            case ASSIGN_REPLY -> "A node accepts or declines an auction.";
+            case ACTIVE_REPORT, COPY_REPORT -> "A node tells the manager how its auction stands.";
+            case NEED_MEMBER -> "An auctioneer asks the manager for another node.";
+            case REPLACEMENT -> "The manager names an idle node, if there is one.";
+            case FINISHED -> "A node reports an auction's result to the manager.";
+            case REQUEST -> "A client asks the manager for something.";
+            case REPLY, CROWD_REPLY -> "A node answers a client's request.";
+            case ATTACH -> "A bidder asks to follow an auction's log.";
+            case ATTACHED -> "The auctioneer starts to send its log to a bidder.";
+            case DETACHED -> "The sender does not serve this bidder.";
+            case RECOVER -> "The manager asks a node to continue an auction alone.";
         };
     }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.gavel.protocol.explain.MessageKey;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TracedCommit;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 
@@ -59,7 +60,7 @@ final class BidEpisodes {
         }
 
         boolean isBid() {
-            return committed != null && committed.event().bid() != null;
+            return committed != null && TracedCommit.of(committed.event()).bid() != null;
         }
 
         Episode episode(String title, String detail, String answer) {
@@ -156,7 +157,7 @@ final class BidEpisodes {
         TraceEvent committed = command.committed.event();
         String took = " in "
                 + Episode.duration(committed.atMs() - command.submitted.event().atMs());
-        TraceEvent.Entry.Bid bid = committed.bid();
+        TracedCommit.Bid bid = TracedCommit.of(committed).bid();
         if (bid == null) {
             return command.episode("Request", "committed" + took, plainAnswer);
         }

@@ -16,6 +16,7 @@ import org.gavel.desktop.model.election.Election;
 import org.gavel.protocol.explain.ElectionMessage;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.AuctionTraceKind;
 import org.gavel.protocol.monitor.RecordingLines;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
@@ -294,8 +295,7 @@ final class DiagramLayout {
                     case FENCED -> "Steps down";
                     case TAKE_OVER_FAILED -> "Failover failed";
                     case CORRUPTION -> "Corruption";
-                    case BID_LOST -> "Bid lost";
-                    default -> "";
+                    default -> event.is(AuctionTraceKind.BID_LOST) ? "Bid lost" : "";
                 };
         };
     }

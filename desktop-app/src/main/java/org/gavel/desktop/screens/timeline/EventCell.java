@@ -8,6 +8,7 @@ import javafx.scene.layout.Priority;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.TimeOfDay;
+import org.gavel.protocol.monitor.AuctionTraceKind;
 
 /** One line of the log. Its tooltip has the whole text. */
 final class EventCell extends ListCell<TimelineEntry> {
@@ -56,10 +57,14 @@ final class EventCell extends ListCell<TimelineEntry> {
                         : "\n" + logical.getText() + " is its logical time, by the node's Lamport clock."));
         setTooltip(whole);
         switch (entry.event().type()) {
-            case CRASHED, SILENT, POWER_OFF, TAKE_OVER_FAILED, CORRUPTION, BID_LOST ->
+            case CRASHED, SILENT, POWER_OFF, TAKE_OVER_FAILED, CORRUPTION ->
                 getStyleClass().add("grave");
             case RESULT -> getStyleClass().add("result");
-            default -> {}
+            default -> {
+                if (entry.event().is(AuctionTraceKind.BID_LOST)) {
+                    getStyleClass().add("grave");
+                }
+            }
         }
     }
 

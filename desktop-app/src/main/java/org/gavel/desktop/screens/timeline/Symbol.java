@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.timeline;
 
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.AuctionTraceKind;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 
@@ -33,8 +34,8 @@ enum Symbol {
             case SUSPECTED -> SUSPICION;
             case TOKEN_SWALLOWED -> DISCARD;
             case NOMINATED -> NOMINATION;
-            case CANDIDATE, PROMISED, FENCED, TAKE_OVER_FAILED, CORRUPTION, BID_LOST -> DOT;
-            default -> Way.of(event) == Way.NONE ? ROUTINE : DOT;
+            case CANDIDATE, PROMISED, FENCED, TAKE_OVER_FAILED, CORRUPTION -> DOT;
+            default -> Way.of(event) == Way.NONE && !event.is(AuctionTraceKind.BID_LOST) ? ROUTINE : DOT;
         };
     }
 

@@ -8,6 +8,7 @@ import org.gavel.desktop.model.Sentences;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.ui.TimeOfDay;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TracedCommit;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.ElectionRecord.Discard;
@@ -104,7 +105,7 @@ final class Wording {
             }
         }
         String text = Sentences.isCommit(event) && event.entry() != null
-                ? event.entry().commitSentence(money(event.group())::format)
+                ? TracedCommit.of(event).sentence(event.entry().index(), money(event.group())::format)
                 : traced(entry);
         if (text.isEmpty()) {
             return text;

@@ -21,6 +21,7 @@ import org.gavel.protocol.explain.FailoverTime;
 import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.TracedCommit;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceEvent.Entry;
 import org.gavel.protocol.wire.Succession;
@@ -57,9 +58,9 @@ class MarkersTest {
         return ChartedFailover.of(new Election(account, "summary", List.of(), List.of(), Map.of()), view);
     }
 
-    private static TraceEvent committed(long atMs, Entry.Bid bid) {
+    private static TraceEvent committed(long atMs, TracedCommit.Bid bid) {
         return new TraceEvent(atMs, Statuses.uid(1), "replication", "committed", 2, Uid.NOBODY, "")
-                .about(new Entry(9, bid, null));
+                .about(new TracedCommit(bid, null).at(9));
     }
 
     @Test
@@ -88,7 +89,7 @@ class MarkersTest {
         BidTimes bids = new BidTimes();
         bids.watch(List.of(BoardLine.of("lamp-1", "Lamp", 5_000, 3, MoneyFormat.PLAIN)), 1_000);
         bids.watch(List.of(BoardLine.of("lamp-1", "Lamp", 5_500, 4, MoneyFormat.PLAIN)), 2_000);
-        bids.addAll(List.of(committed(2_950, new Entry.Bid(60_00, true))));
+        bids.addAll(List.of(committed(2_950, new TracedCommit.Bid(60_00, true))));
         bids.watch(List.of(BoardLine.of("lamp-1", "Lamp", 6_000, 5, MoneyFormat.PLAIN)), 3_000);
         assertThat(bids.between(0, 9_000)).containsExactly(2_000L, 2_950L);
     }
@@ -97,8 +98,8 @@ class MarkersTest {
     void shouldKeepARememberedBidAtTheTimeOfItsCommit() {
         BidTimes bids = new BidTimes();
         bids.addAll(List.of(
-                committed(133_000, new Entry.Bid(55_00, true)),
-                committed(134_000, new Entry.Bid(50_00, false)),
+                committed(133_000, new TracedCommit.Bid(55_00, true)),
+                committed(134_000, new TracedCommit.Bid(50_00, false)),
                 committed(38_000, null)));
         assertThat(bids.between(0, 200_000)).containsExactly(133_000L);
     }

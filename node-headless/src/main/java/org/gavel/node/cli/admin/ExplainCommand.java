@@ -20,7 +20,7 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.WatchedCluster;
-import org.gavel.node.server.account.NodeSummary;
+import org.gavel.node.server.context.NodeSummary;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.Spelling;
 import org.gavel.node.text.SystemText;

@@ -3,7 +3,7 @@ package org.gavel.node.cli.admin;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import org.gavel.node.runtime.NodeConfig;
-import org.gavel.protocol.context.NodeSettings;
+import org.gavel.node.server.context.NodeSettings;
 import org.gavel.protocol.identity.Uid;
 
 /**

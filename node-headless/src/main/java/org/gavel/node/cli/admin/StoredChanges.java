@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.gavel.protocol.context.StoredAuctions;
+import org.gavel.node.server.context.StoredAuctions;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.JournalChange;
 import org.gavel.protocol.host.disk.JournalReader;

@@ -11,7 +11,7 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConsoleAccess;
 import org.gavel.node.client.Passphrases;
-import org.gavel.node.server.account.NodeSummary;
+import org.gavel.node.server.context.NodeSummary;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.faults.FaultSurvey;

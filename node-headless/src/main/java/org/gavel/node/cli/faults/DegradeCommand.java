@@ -3,7 +3,7 @@ package org.gavel.node.cli.faults;
 import java.util.List;
 import org.gavel.node.cli.options.DurationConverter;
 import org.gavel.node.cli.output.CliException;
-import org.gavel.node.server.account.NodeSummary;
+import org.gavel.node.server.context.NodeSummary;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.faults.FaultPlans;
 import org.gavel.protocol.identity.Uid;

@@ -1,7 +1,7 @@
 package org.gavel.node.cli.faults;
 
 import java.util.List;
-import org.gavel.node.server.account.NodeSummary;
+import org.gavel.node.server.context.NodeSummary;
 import picocli.CommandLine.Command;
 
 @Command(

@@ -16,10 +16,10 @@ import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.client.status.CatalogueStatus;
 import org.gavel.protocol.host.udp.UdpCounters;
 import org.gavel.protocol.link.LinkCounters;
+import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.replication.GroupStatus;
 import org.gavel.protocol.replication.ReplicatedGroup;
-import org.gavel.protocol.ring.Duty;
 
 /** A sample of a node's state and counters. It must be taken on the node's thread. */
 final class NodeSample {

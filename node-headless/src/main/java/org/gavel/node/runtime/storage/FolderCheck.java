@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.gavel.node.server.context.StoredAuctions;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.context.PersistentState;
 import org.gavel.protocol.context.StoredDoubt;
@@ -60,7 +61,7 @@ public final class FolderCheck {
     private FolderCheck(Path folder, StoreCheck store) {
         this.folder = folder;
         this.store = store;
-        hasSenselessFacts = !PersistentState.isReadable(store.facts());
+        hasSenselessFacts = !StoredAuctions.isReadable(store.facts());
         if (hasSenselessFacts) {
             store.rejectFacts();
         }

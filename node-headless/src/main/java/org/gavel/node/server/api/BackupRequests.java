@@ -20,6 +20,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.membership.Membership;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.Message;
 
@@ -52,8 +53,8 @@ final class BackupRequests {
     }
 
     /** Answers a request, or refuses it with an {@link IllegalArgumentException}. */
-    void onRequest(NodeRef client, Message.Request request) {
-        if (context.settings().eventTitle() == null) {
+    void onRequest(NodeRef client, AuctionMessage.Request request) {
+        if (current.settings().eventTitle() == null) {
             throw new IllegalArgumentException("only a hosted event can be saved as a backup");
         }
         Exchange exchange = new Exchange(client, request.requestId(), parse(request.argument()));

@@ -32,9 +32,10 @@ import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.monitor.AccountWords;
+import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.monitor.GroupAccount;
-import org.gavel.protocol.ring.Duty;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
@@ -101,7 +102,7 @@ final class ClusterReporter {
                 current.auctionManager().catalogueStatus().orElse(null),
                 quorums(),
                 doubt(),
-                current.ring().state().founded() ? null : context.settings().founders(),
+                current.ring().state().founded() ? null : current.settings().founders(),
                 current.ring().state().directory().limitWarning().orElse(null)));
     }
 
@@ -144,7 +145,7 @@ final class ClusterReporter {
         groups.add(0, new GroupVerdict("", GroupState.SERVING, "", false));
         Map<String, List<String>> acceptors = new LinkedHashMap<>();
         for (DirectoryEntry auction : current.ring().state().directory().auctionsRunning()) {
-            Message.ActiveReport report = replicas.auctioneerReport(auction);
+            AuctionMessage.ActiveReport report = replicas.auctioneerReport(auction);
             if (isServing(auction) && AuctionStatus.of(report.state()).isServed() && keepsQuorum(report)) {
                 acceptors.put(
                         auction.auctionId(),
@@ -180,7 +181,7 @@ final class ClusterReporter {
 
     /** Returns true if a reachable auctioneer has just reported that it has its quorum. */
     private boolean isServing(DirectoryEntry auction) {
-        Message.ActiveReport report = replicas.auctioneerReport(auction);
+        AuctionMessage.ActiveReport report = replicas.auctioneerReport(auction);
         if (report == null) {
             return replicas.evictedAuctioneer(auction).isPresent();
         }
@@ -195,7 +196,7 @@ final class ClusterReporter {
     }
 
     /** This node may know of a failure before the auctioneer has reported it. */
-    private boolean keepsQuorum(Message.ActiveReport report) {
+    private boolean keepsQuorum(AuctionMessage.ActiveReport report) {
         List<Uid> reachable =
                 reachableAcceptors(report).stream().map(NodeRef::uid).toList();
         return !GroupAccount.assuming(
@@ -203,7 +204,7 @@ final class ClusterReporter {
                 .lacksQuorum();
     }
 
-    private List<NodeRef> reachableAcceptors(Message.ActiveReport report) {
+    private List<NodeRef> reachableAcceptors(AuctionMessage.ActiveReport report) {
         return current.view().nodes().stream()
                 .filter(node -> (report.acceptors().contains(node.uid())
                                 || report.voters().contains(node.uid()))
@@ -220,7 +221,7 @@ final class ClusterReporter {
                 current.view().nodes().stream().filter(health::isPresent).toList();
         List<MachineRisks.Auction> auctions = new ArrayList<>();
         for (DirectoryEntry auction : state.directory().auctionsRunning()) {
-            Message.ActiveReport report = replicas.auctioneerReport(auction);
+            AuctionMessage.ActiveReport report = replicas.auctioneerReport(auction);
             if (report != null) {
                 auctions.add(new MachineRisks.Auction(
                         auction.auctionId(),
@@ -265,7 +266,7 @@ final class ClusterReporter {
     }
 
     private NodeRef auctioneerOf(DirectoryEntry auction) {
-        Message.ActiveReport report = replicas.auctioneerReport(auction);
+        AuctionMessage.ActiveReport report = replicas.auctioneerReport(auction);
         Optional<NodeRef> evicted = report == null ? replicas.evictedAuctioneer(auction) : Optional.empty();
         if (evicted.isPresent()) {
             return evicted.get();
@@ -308,7 +309,7 @@ final class ClusterReporter {
 
     /** Zeros are true only if the auctioneer of an opened auction has reported them, as it does for a new sale. */
     private boolean isReported(DirectoryEntry auction, AuctionInfo info) {
-        Message.ActiveReport report = replicas.auctioneerReport(auction);
+        AuctionMessage.ActiveReport report = replicas.auctioneerReport(auction);
         return info.isReported()
                 || report != null && !info.standsStill() && AuctionStatus.of(report.state()) != AuctionStatus.PENDING;
     }
@@ -348,7 +349,7 @@ final class ClusterReporter {
         if (pause.isPresent()) {
             return pausedInfo(auction, auctioneer, followers, pause.get());
         }
-        Message.ActiveReport report = replicas.auctioneerReport(auction);
+        AuctionMessage.ActiveReport report = replicas.auctioneerReport(auction);
         String state = auctioneer == null
                 ? AuctionStatus.ELECTING.word()
                 : report == null ? AuctionStatus.RUNNING.word() : report.state();
@@ -381,7 +382,7 @@ final class ClusterReporter {
     private AuctionInfo pausedInfo(
             DirectoryEntry auction, NodeRef auctioneer, List<String> followers, ReplicaReports.Pause pause) {
         GroupAccount account = pause.account();
-        Message.CopyReport report = pause.bids().committed();
+        AuctionMessage.CopyReport report = pause.bids().committed();
         SaleTerms sale = auction.assignment().item().sale();
         String currency = sale != null
                 ? sale.currency()

@@ -1,5 +1,6 @@
 package org.gavel.node.server.api;
 
+import org.gavel.node.server.context.NodeSettings;
 import org.gavel.node.server.manager.AuctionManager;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.identity.NodeRef;
@@ -16,9 +17,16 @@ import org.gavel.protocol.ring.RingView;
  */
 public final class CurrentRing {
     private final RingParticipant<RingState> participant;
+    private final NodeSettings settings;
 
-    public CurrentRing(RingParticipant<RingState> participant) {
+    public CurrentRing(RingParticipant<RingState> participant, NodeSettings settings) {
         this.participant = participant;
+        this.settings = settings;
+    }
+
+    /** Returns the settings with which this node takes part in any ring. */
+    public NodeSettings settings() {
+        return settings;
     }
 
     public Membership membership() {

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.gavel.node.server.context.NodeControl;
 import org.gavel.protocol.context.NodeContext;
-import org.gavel.protocol.context.NodeControl;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
@@ -70,7 +70,7 @@ public final class FaultHandler {
                 new Message.FaultSurveyReply(
                         survey.nonce(),
                         links.current(context.self()),
-                        context.settings().allowFaults(),
+                        current.settings().allowFaults(),
                         faults(),
                         Stream.concat(
                                         members.stream(),
@@ -93,7 +93,7 @@ public final class FaultHandler {
         if (!command.target().equals(context.self().peer())) {
             return "the node has been restarted since it was looked up; try again";
         }
-        if (!context.settings().allowFaults()) {
+        if (!current.settings().allowFaults()) {
             return "this node was started without --allow-faults";
         }
         return fault.map(this::refusal).orElse("unknown fault '" + command.fault() + "'; use kill, pause or isolate");

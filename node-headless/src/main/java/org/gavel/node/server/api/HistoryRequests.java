@@ -31,6 +31,8 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.CorrectionLines;
 import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.ring.NodeJson;
 import org.gavel.protocol.seal.Operators;
@@ -38,7 +40,6 @@ import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.RequestKind;
 
 /** Answers clients' questions about the history of an auction, from its replica or from the ring's archive. */
 final class HistoryRequests {
@@ -68,7 +69,7 @@ final class HistoryRequests {
         this.health = health;
     }
 
-    Message.Reply answer(RequestKind kind, NodeRef client, Message.Request request) {
+    AuctionMessage.Reply answer(RequestKind kind, NodeRef client, AuctionMessage.Request request) {
         try {
             JsonFields question = JsonFields.parse(request.argument().getBytes(StandardCharsets.UTF_8), "the request");
             requireOwner(request.client(), client);

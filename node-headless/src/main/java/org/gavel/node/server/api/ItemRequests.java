@@ -21,10 +21,11 @@ import org.gavel.protocol.client.requests.UnknownId;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.RequestKind;
 
 /** Validates the requests that change items, passes them to the manager's catalogue, and replies with its answer. */
 final class ItemRequests {
@@ -38,13 +39,13 @@ final class ItemRequests {
         this.current = current;
     }
 
-    void onChange(RequestKind kind, NodeRef client, Message.Request request) {
+    void onChange(RequestKind kind, NodeRef client, AuctionMessage.Request request) {
         if (!current.ring().state().founded() || !current.ring().state().items().hasCatalogue()) {
             reply(
                     client,
                     request,
                     ReplyCode.FORMING,
-                    Founding.explain("items can be changed", context, current.ring()));
+                    Founding.explain("items can be changed", current.settings().founders(), current.ring()));
             return;
         }
         try {
@@ -86,7 +87,7 @@ final class ItemRequests {
         };
     }
 
-    private Author author(NodeRef client, Message.Request request) {
+    private Author author(NodeRef client, AuctionMessage.Request request) {
         String requestId = Long.toHexString(request.requestId());
         String key = context.links().keyOf(client.peer());
         if (context.host().operators().mayOperate(key)) {
@@ -115,7 +116,7 @@ final class ItemRequests {
         return items;
     }
 
-    private void reply(NodeRef client, Message.Request request, ReplyCode code, String body) {
+    private void reply(NodeRef client, AuctionMessage.Request request, ReplyCode code, String body) {
         context.links().send(client, Links.NODE_GROUP, code.reply(request.requestId(), body));
     }
 }

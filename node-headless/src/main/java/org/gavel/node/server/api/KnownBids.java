@@ -4,7 +4,8 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import org.gavel.protocol.client.UnconfirmedBids;
-import org.gavel.protocol.wire.LogTail;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.LogTail;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -13,16 +14,16 @@ import org.gavel.protocol.wire.Message;
  * @param committed the report with the longest committed prefix
  * @param stored the report of the most up-to-date log
  */
-record KnownBids(Message.CopyReport committed, Message.CopyReport stored) {
+record KnownBids(AuctionMessage.CopyReport committed, AuctionMessage.CopyReport stored) {
     private static final Comparator<LogTail> UP_TO_DATE = Comparator.comparingLong(LogTail::lastEpoch)
             .thenComparingLong(LogTail::lastIndex)
             .thenComparingLong(LogTail::committedIndex);
 
     /** Combines at least one report. It passes over a prefix after which the stored bids cannot be counted. */
-    static KnownBids of(List<Message.CopyReport> reports) {
-        Message.CopyReport stored =
-                Collections.max(reports, Comparator.comparing(Message.CopyReport::tail, UP_TO_DATE));
-        Message.CopyReport committed = reports.stream()
+    static KnownBids of(List<AuctionMessage.CopyReport> reports) {
+        AuctionMessage.CopyReport stored =
+                Collections.max(reports, Comparator.comparing(AuctionMessage.CopyReport::tail, UP_TO_DATE));
+        AuctionMessage.CopyReport committed = reports.stream()
                 .filter(report ->
                         stored.tail().bidsAfter(report.tail().committedIndex()).isPresent())
                 .max(Comparator.comparingLong(report -> report.tail().committedIndex()))

@@ -10,6 +10,7 @@ import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.server.state.event.LedgerEntries;
 import org.gavel.protocol.client.requests.LedgerPage;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.wire.Message;
 
@@ -27,7 +28,7 @@ final class LedgerPages {
         this.reporter = reporter;
     }
 
-    String answer(Message.Request request) {
+    String answer(AuctionMessage.Request request) {
         RingState state = current.ring().state();
         ViewId view = state.view().id();
         LedgerEntries ledger = state.event().ledger();

@@ -18,6 +18,7 @@ import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
@@ -32,7 +33,7 @@ final class ListRequests {
     private final NodeContext context;
     private final CurrentRing current;
     private final ClusterReporter reporter;
-    private final BiFunction<Message.Request, String, Message> success;
+    private final BiFunction<AuctionMessage.Request, String, Message> success;
     /** The requests whose search is in flight, so that a client's repetition does not add to a slow store's load. */
     private final Set<Long> searching = new HashSet<>();
 
@@ -40,7 +41,7 @@ final class ListRequests {
             NodeContext context,
             CurrentRing current,
             ClusterReporter reporter,
-            BiFunction<Message.Request, String, Message> success) {
+            BiFunction<AuctionMessage.Request, String, Message> success) {
         this.success = success;
         this.context = context;
         this.current = current;
@@ -48,7 +49,7 @@ final class ListRequests {
     }
 
     /** A large catalogue takes time to replicate. Until it is committed the items are unknown, and clients retry. */
-    void onList(NodeRef client, Message.Request request) {
+    void onList(NodeRef client, AuctionMessage.Request request) {
         if (current.isManager() && !current.ring().state().items().hasCatalogue()) {
             reply(client, request, ReplyCode.NOT_MANAGER, "the catalogue is still being replicated");
         } else if (!searching.contains(request.requestId())) {
@@ -56,7 +57,7 @@ final class ListRequests {
         }
     }
 
-    private void search(NodeRef client, Message.Request request, ItemQuery query) {
+    private void search(NodeRef client, AuctionMessage.Request request, ItemQuery query) {
         AuctionManager auctionManager = current.auctionManager();
         Catalogue catalogue = auctionManager.catalogue();
         ReserveReader reader = ReserveReader.of(context, current.ring().state(), client, request.client());
@@ -100,7 +101,7 @@ final class ListRequests {
         return limited;
     }
 
-    private void onFailure(NodeRef client, Message.Request request, Catalogue catalogue, CatalogueException failure) {
+    private void onFailure(NodeRef client, AuctionMessage.Request request, Catalogue catalogue, CatalogueException failure) {
         if (failure.isRefusal()) {
             reply(client, request, ReplyCode.REFUSED, failure.getMessage());
             return;
@@ -110,7 +111,7 @@ final class ListRequests {
         reply(client, request, ReplyCode.OK, reporter.list(List.of(), null, status));
     }
 
-    private static ItemQuery query(Message.Request request) {
+    private static ItemQuery query(AuctionMessage.Request request) {
         try {
             JsonFields in = JsonFields.parse(request.argument().getBytes(StandardCharsets.UTF_8), "the request");
             long limit = in.numberOr("limit", (long) ItemQuery.LIMIT_MAX);
@@ -126,7 +127,7 @@ final class ListRequests {
         }
     }
 
-    private void reply(NodeRef client, Message.Request request, ReplyCode code, String body) {
+    private void reply(NodeRef client, AuctionMessage.Request request, ReplyCode code, String body) {
         context.links().send(client, Links.NODE_GROUP, code.reply(request.requestId(), body));
     }
 }

@@ -16,6 +16,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
@@ -86,7 +87,7 @@ public final class LookupHandler {
         this.replicas = replicas;
     }
 
-    public void onLookup(NodeRef sender, Message.Lookup lookup) {
+    public void onLookup(NodeRef sender, AuctionMessage.Lookup lookup) {
         boolean forwarded = lookup.client() != null;
         if (forwarded && !current.isKnownServer(sender.peer())) {
             return; // Only a member may forward a lookup.
@@ -147,7 +148,7 @@ public final class LookupHandler {
     }
 
     /** Replies along the path that the lookup took, because a client's firewall admits only nodes that it contacted. */
-    private void reply(NodeRef sender, Message.Lookup lookup, Location auction) {
+    private void reply(NodeRef sender, AuctionMessage.Lookup lookup, Location auction) {
         Search search = new Search(sender.peer(), lookup.requestId());
         long nowMs = context.host().nowMs();
         if (answeredMs.getOrDefault(search, Long.MIN_VALUE)
@@ -160,7 +161,7 @@ public final class LookupHandler {
                 .sendUnreliable(
                         sender,
                         Links.NODE_GROUP,
-                        new Message.LookupReply(
+                        new AuctionMessage.LookupReply(
                                 lookup.requestId(),
                                 view == null ? ViewId.NONE : view.id(),
                                 atCurrentAddress(context.self()),
@@ -208,7 +209,7 @@ public final class LookupHandler {
      * A firewall in front of the auctioneer admits its followers, so those on other machines are a client's best
      * relays.
      */
-    private List<NodeRef> withRelaysFirst(List<NodeRef> servers, Message.Lookup lookup, Location auction) {
+    private List<NodeRef> withRelaysFirst(List<NodeRef> servers, AuctionMessage.Lookup lookup, Location auction) {
         if (auction.auctioneer() == null || current.ring() == null) {
             return servers;
         }
@@ -249,7 +250,7 @@ public final class LookupHandler {
      * Forwards a repeated lookup to the manager, because a client that reaches only its seeds may not reach the node
      * that answers. Where broadcasts work, the first attempt is answered and no lookup is repeated.
      */
-    private void forward(NodeRef client, Message.Lookup lookup) {
+    private void forward(NodeRef client, AuctionMessage.Lookup lookup) {
         NodeRef manager = current.leader();
         Unanswered search = noteUnanswered(client, lookup);
         long nowMs = context.host().nowMs();
@@ -276,11 +277,11 @@ public final class LookupHandler {
                     .sendUnreliable(
                             manager,
                             Links.NODE_GROUP,
-                            new Message.Lookup(lookup.requestId(), lookup.auctionId(), client));
+                            new AuctionMessage.Lookup(lookup.requestId(), lookup.auctionId(), client));
         }
     }
 
-    private Unanswered noteUnanswered(NodeRef client, Message.Lookup lookup) {
+    private Unanswered noteUnanswered(NodeRef client, AuctionMessage.Lookup lookup) {
         return unanswered.merge(
                 lookup.requestId(),
                 new Unanswered(client, context.host().nowMs(), 1),
@@ -288,7 +289,7 @@ public final class LookupHandler {
     }
 
     /** A client that hears nobody would conclude that no cluster is running, although an election may be. */
-    private void answerWithoutManager(NodeRef client, Message.Lookup lookup, NodeRef manager) {
+    private void answerWithoutManager(NodeRef client, AuctionMessage.Lookup lookup, NodeRef manager) {
         if (manager == null
                 || context.health().isSuspected(manager)
                 || current.ring().election().isSettlingIn(manager.uid())) {
@@ -317,7 +318,7 @@ public final class LookupHandler {
      * A ring without a quorum keeps naming an auctioneer that has been replaced. The present one does not hear the
      * client's broadcasts if it is behind a firewall, so its followers pass them on.
      */
-    private void forwardToAuctioneer(NodeRef client, Message.Lookup lookup, NodeRef auctioneer) {
+    private void forwardToAuctioneer(NodeRef client, AuctionMessage.Lookup lookup, NodeRef auctioneer) {
         long nowMs = context.host().nowMs();
         if (nowMs >= nextAuctioneerForwardMs) {
             nextAuctioneerForwardMs = nowMs + ForwardingBudget.INTERVAL_MS;
@@ -326,12 +327,12 @@ public final class LookupHandler {
                     .sendUnreliable(
                             auctioneer,
                             Links.NODE_GROUP,
-                            new Message.Lookup(lookup.requestId(), lookup.auctionId(), client));
+                            new AuctionMessage.Lookup(lookup.requestId(), lookup.auctionId(), client));
         }
     }
 
     /** Relays the reply to a forwarded lookup. */
-    public void onLookupReply(Message.LookupReply reply) {
+    public void onLookupReply(AuctionMessage.LookupReply reply) {
         Unanswered search = unanswered.get(reply.requestId());
         if (search != null) {
             context.links().sendUnreliable(search.client(), Links.NODE_GROUP, reply);
@@ -350,7 +351,7 @@ public final class LookupHandler {
                 .send(
                         client,
                         group,
-                        new Message.Detached(
+                        new AuctionMessage.Detached(
                                 auction.auctionId(),
                                 "finished",
                                 auction.machine().state().resultJson()));

@@ -1,8 +1,8 @@
 package org.gavel.node.server.api;
 
 import org.gavel.node.server.auction.Auctions;
+import org.gavel.node.server.context.NodeControl;
 import org.gavel.protocol.context.NodeContext;
-import org.gavel.protocol.context.NodeControl;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.Watchers;
 

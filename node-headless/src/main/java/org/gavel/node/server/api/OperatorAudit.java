@@ -12,11 +12,12 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Records in the ring's log which operator gave which command. Every node receives an operator's command and keeps it
@@ -38,7 +39,7 @@ public final class OperatorAudit {
     public void onCommand(String operator, Message command) {
         if (command instanceof Message.Fault fault) {
             record(fault.requestId(), operator, fault.target().uid(), describe(fault));
-        } else if (command instanceof Message.Request request) {
+        } else if (command instanceof AuctionMessage.Request request) {
             record(request.requestId(), operator, Uid.NOBODY, describe(request));
         }
     }
@@ -82,7 +83,7 @@ public final class OperatorAudit {
         return fault.fault() + " " + name(fault.target()) + (fault.forMs() > 0 ? " for " + fault.forMs() + " ms" : "");
     }
 
-    private String describe(Message.Request request) {
+    private String describe(AuctionMessage.Request request) {
         try {
             return request.kind() + " "
                     + switch (RequestKind.of(request)) {

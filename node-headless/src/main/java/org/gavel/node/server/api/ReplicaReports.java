@@ -19,6 +19,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.monitor.Accounting;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.monitor.MonitorJson;
@@ -41,7 +42,7 @@ public final class ReplicaReports {
 
     private record Replica(PeerId node, String auctionId) {}
 
-    private record Received(NodeRef from, Message.CopyReport content, GroupReport group, long atMs) {}
+    private record Received(NodeRef from, AuctionMessage.CopyReport content, GroupReport group, long atMs) {}
 
     /**
      * An auction that lacks a quorum.
@@ -94,14 +95,14 @@ public final class ReplicaReports {
         }
     }
 
-    public void onReport(NodeRef from, Message.CopyReport report) {
+    public void onReport(NodeRef from, AuctionMessage.CopyReport report) {
         if (current.isKnownServer(from.peer())) {
             read(from, report)
                     .ifPresent(received -> reports.put(new Replica(from.peer(), report.auctionId()), received));
         }
     }
 
-    private Optional<Received> read(NodeRef from, Message.CopyReport report) {
+    private Optional<Received> read(NodeRef from, AuctionMessage.CopyReport report) {
         try {
             return Optional.of(new Received(
                     from,
@@ -114,7 +115,7 @@ public final class ReplicaReports {
         }
     }
 
-    private Optional<Message.CopyReport> ownReport(AuctionGroup auction) {
+    private Optional<AuctionMessage.CopyReport> ownReport(AuctionGroup auction) {
         boolean unknownToManager = auction != null
                 && current.ring() != null
                 && (auction.isOver()
@@ -158,7 +159,7 @@ public final class ReplicaReports {
     }
 
     /** Returns the auctioneer's latest report to the manager or the read-only responder, or null if there is none. */
-    Message.ActiveReport auctioneerReport(DirectoryEntry auction) {
+    AuctionMessage.ActiveReport auctioneerReport(DirectoryEntry auction) {
         if (current.isManager()) {
             return current.auctionManager().reports().newest(auction.auctionId());
         }
@@ -166,7 +167,7 @@ public final class ReplicaReports {
                 .filter(report -> report.group.state() == GroupReport.State.SERVING
                         && report.content.result().isEmpty())
                 .max(Comparator.comparingLong(Received::atMs))
-                .map(report -> new Message.ActiveReport(
+                .map(report -> new AuctionMessage.ActiveReport(
                         auction.auctionId(),
                         0,
                         report.from,
@@ -257,7 +258,7 @@ public final class ReplicaReports {
                 context::isSelf);
         return new Received(
                 context.self(),
-                new Message.CopyReport(auction.auctionId(), "", 0, "", 0, 0, ""),
+                new AuctionMessage.CopyReport(auction.auctionId(), "", 0, "", 0, 0, ""),
                 new GroupReport(GroupReport.State.LEADERLESS, Uid.NOBODY, 0, 0, replicas),
                 context.host().nowMs());
     }

@@ -16,6 +16,8 @@ import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.Watchers;
 import org.gavel.protocol.ring.Member;
@@ -23,7 +25,6 @@ import org.gavel.protocol.trace.TraceJson;
 import org.gavel.protocol.wire.Compression;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Answers the requests that clients send to the manager (protocol.md section 8). Without a manager, the read-only
@@ -75,7 +76,7 @@ public final class RequestHandler {
         histories = new HistoryRequests(context, current, auctions, health);
     }
 
-    public void onRequest(NodeRef client, Message.Request request) {
+    public void onRequest(NodeRef client, AuctionMessage.Request request) {
         RequestKind kind = RequestKind.of(request);
         if (!kind.isQuery()) {
             answer(kind, client, request);
@@ -88,7 +89,7 @@ public final class RequestHandler {
         return answersForRing() || kind.isForEveryNode();
     }
 
-    private void answer(RequestKind kind, NodeRef client, Message.Request request) {
+    private void answer(RequestKind kind, NodeRef client, AuctionMessage.Request request) {
         boolean hasQuorum = hasQuorum();
         if (!isResponsibleFor(kind)) {
             return;
@@ -124,7 +125,7 @@ public final class RequestHandler {
      * Answers a query or a {@code forget}, and leaves other changes to the manager. A handler refuses by throwing
      * {@link IllegalArgumentException}, or {@link RefusedException} if the refusal has a code.
      */
-    private void handle(RequestKind kind, NodeRef client, Message.Request request) {
+    private void handle(RequestKind kind, NodeRef client, AuctionMessage.Request request) {
         switch (kind) {
             case LIST -> lists.onList(client, request);
             case ITEM_ADD, ITEM_EDIT, ITEM_REMOVE, ITEM_IMPORT -> items.onChange(kind, client, request);
@@ -164,9 +165,9 @@ public final class RequestHandler {
     }
 
     /** Returns the reply to one of the two requests that every app repeats. */
-    private Message pollReply(Message.Request request, String body) {
+    private Message pollReply(AuctionMessage.Request request, String body) {
         return watchers.pace().isCrowd() && hasQuorum() && health.otherRingNotice() == null
-                ? new Message.CrowdReply(request.requestId(), Compression.compress(body))
+                ? new AuctionMessage.CrowdReply(request.requestId(), Compression.compress(body))
                 : ReplyCode.OK.reply(request.requestId(), body);
     }
 
@@ -174,13 +175,13 @@ public final class RequestHandler {
         return new StaffQueries(context, current.ring());
     }
 
-    private String logPage(Message.Request request) {
+    private String logPage(AuctionMessage.Request request) {
         return TraceJson.write(status.page(new LogPage.Query(
                 Long.parseLong(RequestArguments.field(request, "group")),
                 Long.parseLong(RequestArguments.field(request, "fromIndex")))));
     }
 
-    private String replicaState(Message.Request request) {
+    private String replicaState(AuctionMessage.Request request) {
         ReplicaState.Question question = ReplicaState.Question.parse(request.argument());
         AuctionGroup auction = auctions.byNumber(question.group());
         boolean knowsMore = auction != null && auction.group().committedIndex() > question.knownIndex();
@@ -208,7 +209,7 @@ public final class RequestHandler {
     }
 
     /** Permanently removes a dead node, so that it counts towards no quorum (protocol.md sections 5 and 8). */
-    private void forget(NodeRef client, Message.Request request) {
+    private void forget(NodeRef client, AuctionMessage.Request request) {
         PeerId target = RequestArguments.node(request);
         NodeRef member = current.view().member(target.uid()).map(Member::node).orElse(null);
         if (context.isSelf(member)) {
@@ -238,7 +239,7 @@ public final class RequestHandler {
                 .findFirst();
     }
 
-    private void reply(NodeRef client, Message.Request request, ReplyCode code, String body) {
+    private void reply(NodeRef client, AuctionMessage.Request request, ReplyCode code, String body) {
         context.links().send(client, Links.NODE_GROUP, code.reply(request.requestId(), body));
     }
 }

@@ -144,7 +144,7 @@ public final class RingHealth {
 
     /** The ledger has the event's current title, which may have changed since this node was started. */
     private String eventTitle() {
-        String atStart = context.settings().eventTitle();
+        String atStart = current.settings().eventTitle();
         return atStart == null || current.ring() == null
                 ? atStart
                 : ClusterListing.asTitle(current.ring().state().event().ledger().title())
@@ -234,10 +234,10 @@ public final class RingHealth {
     String ledgerDoubt() {
         RingView view = current.view();
         if (!current.ring().state().founded()) {
-            return view.size() >= context.settings().founders()
+            return view.size() >= current.settings().founders()
                     ? "This cluster is new, and is still forming. Try again in a moment."
                     : "This cluster is new and has only " + view.size() + " of the "
-                            + context.settings().founders()
+                            + current.settings().founders()
                             + " nodes that it needs. If an event was held, switch its other machines on.";
         }
         if (isManagerWithQuorum()) {

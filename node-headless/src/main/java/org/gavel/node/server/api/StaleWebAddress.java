@@ -1,11 +1,12 @@
 package org.gavel.node.server.api;
 
+import org.gavel.node.server.context.NodeControl;
 import org.gavel.protocol.context.NodeContext;
-import org.gavel.protocol.context.NodeControl;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Withdraws the web address of an earlier start. A node that restarts from its disk keeps its incarnation and stays in
@@ -32,7 +33,7 @@ public final class StaleWebAddress {
             return;
         }
         Message request =
-                new Message.Request(context.randomId(), self.uid(), RequestKind.NO_WEB_ADDRESS.wireName(), "{}");
+                new AuctionMessage.Request(context.randomId(), self.uid(), RequestKind.NO_WEB_ADDRESS.wireName(), "{}");
         context.links().send(current.leader(), Links.NODE_GROUP, request);
     }
 }

@@ -41,7 +41,7 @@ final class StatusDetails {
                         s.getKey().uid().toString(), s.getValue().sentence()))
                 .toList();
         return new NodeStatus.Details(
-                context.settings().allowFaults(),
+                current.settings().allowFaults(),
                 context.settings().heartbeatMs(),
                 elections,
                 link(context, current.view(), counters),

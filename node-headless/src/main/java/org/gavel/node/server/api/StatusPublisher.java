@@ -3,21 +3,21 @@ package org.gavel.node.server.api;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.gavel.node.server.account.NodeSummary;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.auction.GroupMembers;
+import org.gavel.node.server.context.NodeControl;
+import org.gavel.node.server.context.NodeSummary;
 import org.gavel.protocol.context.NodeContext;
-import org.gavel.protocol.context.NodeControl;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.membership.Membership;
+import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.Watchers;
-import org.gavel.protocol.ring.Duty;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Message;
 
@@ -196,7 +196,7 @@ public final class StatusPublisher {
                 current.ring().isPaused() || manager == null && !mayBeElecting && health.nodesToSwitchOn() != null;
         List<String> missing = waiting ? NodeNames.distinct(health.missing(view), view.nodes()) : List.of();
         int foundersMissing =
-                current.ring().state().founded() ? 0 : context.settings().founders() - view.size();
+                current.ring().state().founded() ? 0 : current.settings().founders() - view.size();
         return new NodeSummary(
                 NodeNames.distinct(view.nodes(), List.of()),
                 missing,

@@ -5,6 +5,7 @@ import java.util.Optional;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.wire.JsonFields;
@@ -31,7 +32,7 @@ final class WebPages {
      *
      * @param answersForRing true if this node is the manager or the read-only responder
      */
-    Optional<String> answer(Message.Request request, boolean answersForRing) {
+    Optional<String> answer(AuctionMessage.Request request, boolean answersForRing) {
         try {
             JsonFields argument = JsonFields.parse(request.argument().getBytes(StandardCharsets.UTF_8), "the request");
             if (current.view() == null || !answersForRing && !argument.flagOr("anyNode", false)) {

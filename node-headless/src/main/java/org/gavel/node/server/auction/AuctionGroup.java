@@ -339,8 +339,11 @@ public final class AuctionGroup {
             case TOKEN, ELECTED, TOKEN_ACK, ELECTION_STALE, PRE_VOTE, PRE_VOTE_REPLY ->
                 election.onMessage(sender, message);
             case HEARTBEAT -> onHeartbeat(sender, (Message.Heartbeat) message);
-            case ATTACH, SUBMIT, DELIVERED_UP_TO, REPLACEMENT -> auctioneer.onMessage(sender, message);
-            default -> log.onMessage(from, sender, message);
+            default -> {
+                if (!auctioneer.onMessage(sender, message)) {
+                    log.onMessage(from, sender, message);
+                }
+            }
         }
     }
 

@@ -6,18 +6,21 @@ import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.context.NodeContext;
+import org.gavel.protocol.messages.LogTail;
 import org.gavel.protocol.replication.Configuration;
 import org.gavel.protocol.replication.GroupListener;
 import org.gavel.protocol.replication.GroupSettings;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.LogEntry;
-import org.gavel.protocol.wire.LogTail;
 
 /**
  * This node's replica of one auction: the replicated log, the state machine that applies it, and the auction clock. It
  * holds data only and knows nothing of the classes that act on it.
  */
 final class AuctionReplica {
+    /** The longest command of a single auction, a bid with the longest note in escapes, is shorter. */
+    private static final int COMMAND_BYTES_MAX = 4 << 10;
+
     private final long number;
     private final AuctionTerms terms;
     private final AuctionMachine machine = new AuctionMachine();
@@ -45,8 +48,8 @@ final class AuctionReplica {
         this.terms = terms;
         clock = new AuctionClock(context.host());
         GroupSettings settings = terms.item().sale() == null
-                ? GroupSettings.ofAuctions()
-                : GroupSettings.ofSales(SaleWord.LIST_BYTES_MAX);
+                ? GroupSettings.ofStreams(COMMAND_BYTES_MAX)
+                : GroupSettings.ofStreams(SaleWord.LIST_BYTES_MAX);
         log = new ReplicatedGroup(
                 number, context.self(), logId, base, context.host(), context.links(), machine, listener, settings);
     }

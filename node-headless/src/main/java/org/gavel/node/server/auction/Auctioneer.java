@@ -17,6 +17,7 @@ import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.multicast.TotalOrderMulticast;
 import org.gavel.protocol.replication.LazyOutcome;
 import org.gavel.protocol.replication.ReplicatedGroup;
@@ -265,21 +266,25 @@ public final class Auctioneer {
 
     // ---------------------------------------------------------------- messages
 
-    public void onMessage(NodeRef sender, Message message) {
-        switch (message.type()) {
-            case ATTACH -> onAttach(sender, (Message.Attach) message);
-            case SUBMIT -> onSubmit(sender, (Message.Submit) message);
-            case DELIVERED_UP_TO -> onDeliveredUpTo(sender, (Message.DeliveredUpTo) message);
-            case REPLACEMENT -> {
-                if (serving) {
-                    replacement.onReplacement((Message.Replacement) message);
-                }
+    /** Returns false if the message is not one for the auctioneer. */
+    public boolean onMessage(NodeRef sender, Message message) {
+        if (message instanceof Message.Submit submit) {
+            onSubmit(sender, submit);
+        } else if (message instanceof AuctionMessage.Attach attach) {
+            onAttach(sender, attach);
+        } else if (message instanceof Message.DeliveredUpTo delivered) {
+            onDeliveredUpTo(sender, delivered);
+        } else if (message instanceof AuctionMessage.Replacement answer) {
+            if (serving) {
+                replacement.onReplacement(answer);
             }
-            default -> throw new IllegalArgumentException("not a message for the auctioneer: " + message.type());
+        } else {
+            return false;
         }
+        return true;
     }
 
-    private void onAttach(NodeRef client, Message.Attach attach) {
+    private void onAttach(NodeRef client, AuctionMessage.Attach attach) {
         if (!serving) {
             detachAsNotAuctioneer(client);
             return;
@@ -297,7 +302,7 @@ public final class Auctioneer {
         boolean resumes = from > 0 && from >= log.firstIndex() && from <= applied + 1;
         long next = resumes ? from : applied + 1;
         String snapshot = resumes ? "" : state().snapshot().toJson();
-        if (!send(client, new Message.Attached(replica.auctionId(), context.self(), next, snapshot))) {
+        if (!send(client, new AuctionMessage.Attached(replica.auctionId(), context.self(), next, snapshot))) {
             return; // The send window is full. The client will ask again.
         }
         attached.put(
@@ -627,7 +632,7 @@ public final class Auctioneer {
             Standing standing = state().standing();
             send(
                     manager,
-                    new Message.ActiveReport(
+                    new AuctionMessage.ActiveReport(
                             replica.auctionId(),
                             log.epoch(),
                             context.self(),

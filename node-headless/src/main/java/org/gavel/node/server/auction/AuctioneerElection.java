@@ -35,7 +35,7 @@ public final class AuctioneerElection extends LeaderElection {
             Roster roster,
             BooleanSupplier isReplacedInRing,
             Runnable onLeaderLost) {
-        super(context, log, number, context.links(), roster, onLeaderLost);
+        super(context, log, number, "auctioneer", context.links(), roster, onLeaderLost);
         this.number = number;
         this.log = log;
         this.roster = roster;

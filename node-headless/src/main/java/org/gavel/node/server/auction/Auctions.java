@@ -5,7 +5,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.gavel.node.server.account.Strays;
+import org.gavel.node.server.context.StoredAuctions;
+import org.gavel.node.server.context.Strays;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.node.server.state.directory.DirectoryEntry;
@@ -13,7 +14,6 @@ import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.context.NodeContext;
-import org.gavel.protocol.context.StoredAuctions;
 import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.identity.EpochGeneration;
@@ -21,6 +21,8 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.membership.Membership;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.AuctionMessageType;
 import org.gavel.protocol.replication.Configuration;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Acceptor;
@@ -70,6 +72,7 @@ public final class Auctions {
     }
 
     private final NodeContext context;
+    private final long extendWindowMs;
     private final Listener listener;
     private final Map<Long, AuctionGroup> groups = new LinkedHashMap<>();
     private final Map<Long, Boolean> confirmed = new LinkedHashMap<>();
@@ -79,8 +82,9 @@ public final class Auctions {
     private long foundation;
     private long highestInmEpoch;
 
-    public Auctions(NodeContext context, Listener listener) {
+    public Auctions(NodeContext context, long extendWindowMs, Listener listener) {
         this.context = context;
+        this.extendWindowMs = extendWindowMs;
         this.listener = listener;
         remembered = new StoredAuctions(context.host().store());
         strays = new Strays(context);
@@ -151,7 +155,7 @@ public final class Auctions {
     // ---------------------------------------------------------------- assignments
 
     /** Handles an assignment. That of a new auction names the acceptors. One without acceptors invites this node to join a running group as a learner. */
-    public void onAssign(NodeRef inm, long number, Message.Assign assign) {
+    public void onAssign(NodeRef inm, long number, AuctionMessage.Assign assign) {
         if (isStray(inm, number, assign)) {
             return;
         }
@@ -162,14 +166,14 @@ public final class Auctions {
         }
         String refusal = refusal(assign);
         if (refusal != null) {
-            reply(inm, number, new Message.AssignReply(assign.auctionId(), false, refusal, 0));
+            reply(inm, number, new AuctionMessage.AssignReply(assign.auctionId(), false, refusal, 0));
             return;
         }
         AuctionGroup group;
         try {
             group = create(number, assign);
         } catch (MalformedException e) {
-            reply(inm, number, new Message.AssignReply(assign.auctionId(), false, e.getMessage(), 0));
+            reply(inm, number, new AuctionMessage.AssignReply(assign.auctionId(), false, e.getMessage(), 0));
             return;
         }
         highestInmEpoch = assign.inmEpoch();
@@ -178,7 +182,7 @@ public final class Auctions {
         listener.onChanged();
     }
 
-    private AuctionGroup create(long number, Message.Assign assign) throws MalformedException {
+    private AuctionGroup create(long number, AuctionMessage.Assign assign) throws MalformedException {
         AuctionTerms terms = terms(assign);
         long logId = assign.acceptors().stream().filter(a -> context.isSelf(a.node())).map(Acceptor::logId).findFirst().orElseGet(context::randomId);
         Configuration base = assign.acceptors().isEmpty() ? null : new Configuration(0, 0, assign.acceptors(), GroupMembers.payload(assign.ring()));
@@ -224,7 +228,7 @@ public final class Auctions {
     private void acceptOnceStored(NodeRef inm, AuctionGroup group) {
         remembered.storeTime(group.number(), group.logId(), group.clock().heardEpoch(), group.clock().heardMs(), () -> {
             if (groups.get(group.number()) == group) {
-                reply(inm, group.number(), new Message.AssignReply(group.auctionId(), true, "", group.logId()));
+                reply(inm, group.number(), new AuctionMessage.AssignReply(group.auctionId(), true, "", group.logId()));
             }
         });
     }
@@ -268,12 +272,12 @@ public final class Auctions {
         return stray;
     }
 
-    private AuctionTerms terms(Message.Assign assign) throws MalformedException {
+    private AuctionTerms terms(AuctionMessage.Assign assign) throws MalformedException {
         Item item = Item.fromJson(JsonFields.parse(assign.item().getBytes(StandardCharsets.UTF_8), "the item of " + assign.auctionId()));
-        return new AuctionTerms(assign.auctionId(), item, assign.seller(), assign.sellerName(), assign.durationMs(), context.settings().extendWindowMs());
+        return new AuctionTerms(assign.auctionId(), item, assign.seller(), assign.sellerName(), assign.durationMs(), extendWindowMs);
     }
 
-    private String refusal(Message.Assign assign) {
+    private String refusal(AuctionMessage.Assign assign) {
         RingState ring = listener.lastKnownRingState();
         if (ring != null && ring.duties().sharesNodes() ? remembered.isFull() : !groups.isEmpty()) {
             return "busy with " + current().auctionId();
@@ -390,7 +394,7 @@ public final class Auctions {
     }
 
     /** Handles the manager's request to recover an auction, which may arrive before or after the ring's record of it. */
-    public void onRecover(NodeRef manager, long number, Message.Recover request) {
+    public void onRecover(NodeRef manager, long number, AuctionMessage.Recover request) {
         AuctionGroup group = groups.get(number);
         if (group != null && !isStray(manager, number, request)) {
             group.onRecoveryRequested(request.epoch());
@@ -409,7 +413,7 @@ public final class Auctions {
             && listener.ringState().view().contains(from)) {
             close(group, OVERRULED); // The new auctioneer was quicker than the ring's log.
         } else if (group != null) {
-            if (message.type() != MessageType.REPLACEMENT || !isStray(sender, number, message)) {
+            if (!(message instanceof AuctionMessage.Replacement) || !isStray(sender, number, message)) {
                 group.onMessage(from, sender, message);
             }
             return;
@@ -418,7 +422,7 @@ public final class Auctions {
     }
 
     /** Whoever leads the auction now knows whether the copy of a node that hears nothing of the ring is needed; it may be none of the members that this one knows. */
-    public void onActiveNamed(Message.LookupReply reply) {
+    public void onActiveNamed(AuctionMessage.LookupReply reply) {
         AuctionGroup group = groups.get(reply.group());
         if (group != null && reply.active() != null && listener.isReplaced()) {
             group.askWhetherNeeded(reply.active());

@@ -13,6 +13,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.money.Money;
+import org.gavel.protocol.monitor.TracedCommit;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.replication.Sampling;
 import org.gavel.protocol.replication.SubmitResult;
@@ -77,12 +78,11 @@ final class BidTrace {
     void onCommitted(LogEntry entry, byte[] outcome) {
         if (context.host().tracingMessages() && isSampled(entry.index())) {
             Standing standing = replica.state().standing();
-            TraceEvent.Entry committed = new TraceEvent.Entry(
-                    entry.index(),
+            TracedCommit committed = new TracedCommit(
                     bid(entry, outcome),
                     standing.leaderName().isEmpty()
                             ? null
-                            : new TraceEvent.Entry.HighBid(standing.leaderName(), standing.priceCents()));
+                            : new TracedCommit.HighBid(standing.leaderName(), standing.priceCents()));
             context.host()
                     .trace(new TraceEvent(
                                     context.host().wallClockMs(),
@@ -91,8 +91,8 @@ final class BidTrace {
                                     TraceKind.COMMITTED.word(),
                                     replica.number(),
                                     Uid.NOBODY,
-                                    committed.commitSentence(Money::format))
-                            .about(committed)
+                                    committed.sentence(entry.index(), Money::format))
+                            .about(committed.at(entry.index()))
                             .with(replica.number(), log.epoch(), entry.index(), null));
         }
     }
@@ -116,14 +116,14 @@ final class BidTrace {
     }
 
     /** Returns the bid in an entry, or null if it holds none. */
-    private static TraceEvent.Entry.Bid bid(LogEntry entry, byte[] json) {
+    private static TracedCommit.Bid bid(LogEntry entry, byte[] json) {
         if (entry.kind() != LogEntry.Kind.COMMAND) {
             return null;
         }
         try {
             Outcome outcome = Outcome.fromJson(json);
             return outcome.kind() == EntryKind.BID
-                    ? new TraceEvent.Entry.Bid(outcome.amountCents(), outcome.accepted())
+                    ? new TracedCommit.Bid(outcome.amountCents(), outcome.accepted())
                     : null;
         } catch (MalformedException e) {
             // A trace only describes, so it must not stop the auctioneer.

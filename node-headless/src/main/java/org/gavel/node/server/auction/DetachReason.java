@@ -1,5 +1,6 @@
 package org.gavel.node.server.auction;
 
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 
 /** Why a node stops serving a client, or will not start to. */
@@ -19,7 +20,7 @@ enum DetachReason {
         this.wireCode = wireCode;
     }
 
-    Message.Detached message(String auctionId, String text) {
-        return new Message.Detached(auctionId, wireCode, text);
+    AuctionMessage.Detached message(String auctionId, String text) {
+        return new AuctionMessage.Detached(auctionId, wireCode, text);
     }
 }

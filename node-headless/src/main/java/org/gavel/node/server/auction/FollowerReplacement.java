@@ -14,6 +14,7 @@ import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.replication.Configuration;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.Acceptor;
@@ -83,7 +84,7 @@ final class FollowerReplacement implements Staffing {
 
     /** Handles the manager's answer, which names a node with a new log or says that no node is idle. */
     @Override
-    public void onReplacement(Message.Replacement replacement) {
+    public void onReplacement(AuctionMessage.Replacement replacement) {
         noneIdle = replacement.node() == null;
         if (!noneIdle) {
             Acceptor offered = new Acceptor(replacement.node(), replacement.logId());
@@ -296,7 +297,7 @@ final class FollowerReplacement implements Staffing {
         boolean assignedNodeUnused = directory.assignedNodes().stream().anyMatch(n -> !working.contains(n.uid()));
         if (manager != null && (working.size() < AuctionGroup.MEMBERS || learnerBehind || assignedNodeUnused)) {
             context.links()
-                    .send(manager, number, new Message.NeedMember(auctionId, log.epoch(), working, List.copyOf(lost)));
+                    .send(manager, number, new AuctionMessage.NeedMember(auctionId, log.epoch(), working, List.copyOf(lost)));
         }
     }
 

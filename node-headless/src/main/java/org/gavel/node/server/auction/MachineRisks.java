@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.gavel.node.server.account.NodeSummary;
+import org.gavel.node.server.context.NodeSummary;
 import org.gavel.protocol.client.status.MachineRisk;
 import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.identity.MachineId;

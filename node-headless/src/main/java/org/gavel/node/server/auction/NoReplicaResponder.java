@@ -7,6 +7,7 @@ import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -22,8 +23,10 @@ final class NoReplicaResponder {
     }
 
     void onMessage(NodeRef sender, long number, Message message) {
+        if (message instanceof AuctionMessage.Attach attach) {
+            detach(sender, number, attach.auctionId());
+        }
         switch (message.type()) {
-            case ATTACH -> detach(sender, number, ((Message.Attach) message).auctionId());
             case SUBMIT -> detach(sender, number, "");
             case HEARTBEAT -> {
                 if (((Message.Heartbeat) message)
@@ -60,7 +63,7 @@ final class NoReplicaResponder {
                     .sendUnreliable(
                             member,
                             Links.NODE_GROUP,
-                            new Message.LookupReply(
+                            new AuctionMessage.LookupReply(
                                     0,
                                     ViewId.NONE,
                                     context.self(),

@@ -9,6 +9,7 @@ import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 
@@ -58,7 +59,7 @@ final class PendingLookups {
      */
     void announceSelf() {
         NodeRef self = context.links().current(context.self());
-        Message reply = new Message.LookupReply(
+        Message reply = new AuctionMessage.LookupReply(
                 0, ViewId.NONE, self, manager.get(), List.of(), auctionId, "running", number, self, null);
         context.links().broadcast(Links.NODE_GROUP, reply);
         long sinceMs = context.host().nowMs() - EXPIRY_MS;

@@ -10,11 +10,12 @@ import org.gavel.protocol.auction.sale.SaleRecord;
 import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.LogTail;
 import org.gavel.protocol.monitor.Accounting;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.replication.GroupReport;
 import org.gavel.protocol.trace.TraceJson;
-import org.gavel.protocol.wire.LogTail;
 import org.gavel.protocol.wire.Message;
 
 /** Reports what this node's replica of an auction believes, and how the auction stands in it. */
@@ -69,7 +70,7 @@ public final class ReplicaReporter {
     }
 
     /** The price, the leader and the bids are committed. A waiting replica adds the further bids that it has stored. */
-    public Message.CopyReport message(Predicate<NodeRef> isReachable) {
+    public AuctionMessage.CopyReport message(Predicate<NodeRef> isReachable) {
         AuctionState state = replica.state();
         Standing standing = state.standing();
         boolean isPaused = isWaiting() && !replica.isOver();
@@ -79,7 +80,7 @@ public final class ReplicaReporter {
                 .endsAtMs();
         long timeMs =
                 state.clockMs(Math.max(replica.clock().nowMs(), replica.log().lastTimeMs()));
-        return new Message.CopyReport(
+        return new AuctionMessage.CopyReport(
                 replica.auctionId(),
                 TraceJson.write(group(isReachable)),
                 standing.priceCents(),

@@ -5,8 +5,8 @@ import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.client.requests.ReplicaSummary;
+import org.gavel.protocol.messages.LogTail;
 import org.gavel.protocol.replication.ReplicatedGroup;
-import org.gavel.protocol.wire.LogTail;
 
 /** Describes a replica to an operator who considers continuing the auction from it. */
 final class ReplicaSummaries {

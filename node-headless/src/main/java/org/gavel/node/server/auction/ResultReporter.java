@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -28,7 +29,7 @@ final class ResultReporter {
     private final BooleanSupplier isLedByAnother;
 
     /** This is null until it is first needed. */
-    private Message.Finished report;
+    private AuctionMessage.Finished report;
 
     private NodeRef sentTo;
     private long sentMs;
@@ -54,7 +55,7 @@ final class ResultReporter {
     }
 
     private void send(NodeRef to) {
-        Message.Finished message = finished();
+        AuctionMessage.Finished message = finished();
         long nowMs = context.host().nowMs();
         boolean mayBeUnderWay = to.equals(sentTo)
                 && nowMs - sentMs
@@ -74,11 +75,11 @@ final class ResultReporter {
         }
     }
 
-    private Message.Finished finished() {
+    private AuctionMessage.Finished finished() {
         if (report == null) {
             String result = replica.state().resultJson();
             int resultBytes = new DirectoryCommand.Settle(replica.auctionId(), result, "").toBytes().length;
-            report = new Message.Finished(
+            report = new AuctionMessage.Finished(
                     replica.auctionId(),
                     result,
                     replica.state().history().encodeWithin(REPORT_BYTES_MAX - resultBytes));

@@ -12,6 +12,7 @@ import org.gavel.protocol.election.Quorum;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.replication.Configuration;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.Acceptor;
@@ -73,7 +74,7 @@ final class SaleVoters implements Staffing {
     }
 
     @Override
-    public void onReplacement(Message.Replacement offer) {
+    public void onReplacement(AuctionMessage.Replacement offer) {
         NodeRef member = offer.node();
         Acceptor learner = member == null ? null : new Acceptor(member, offer.logId());
         if (learner != null && !learner.equals(learners.put(member.uid(), learner))) {
@@ -117,7 +118,7 @@ final class SaleVoters implements Staffing {
                     .send(
                             node.inm(),
                             replica.number(),
-                            new Message.NeedMember(replica.auctionId(), log.epoch(), uids(wanted()), List.of()));
+                            new AuctionMessage.NeedMember(replica.auctionId(), log.epoch(), uids(wanted()), List.of()));
         }
         if (!isVoter(context.self()) && log.isDoneWithout(context.self())) {
             election.start("the auctioneer is leaving the event");

@@ -4,6 +4,7 @@ import java.util.List;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 
 /** Decides, on the auctioneer, which nodes follow the auction and which of them are acceptors. */
@@ -15,7 +16,7 @@ sealed interface Staffing permits FollowerReplacement, SaleVoters {
     void onLost(NodeRef member);
 
     /** Handles the manager's answer to a request for nodes. */
-    void onReplacement(Message.Replacement replacement);
+    void onReplacement(AuctionMessage.Replacement replacement);
 
     void onCaughtUp(NodeRef learner);
 

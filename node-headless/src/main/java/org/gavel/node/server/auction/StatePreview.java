@@ -9,8 +9,8 @@ import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.LogTail;
 import org.gavel.protocol.wire.LogEntry;
-import org.gavel.protocol.wire.LogTail;
 import org.gavel.protocol.wire.MalformedException;
 
 /**

@@ -7,6 +7,7 @@ import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.AuctionTraceKind;
 import org.gavel.protocol.trace.TraceKind;
 
 /** The manager's access to the external catalogue's database, and what it knows about the database's health. */
@@ -73,7 +74,7 @@ final class DatabaseAccess {
                 new ItemStore.Health(found.invalidRows(), PriceRules.withoutReserve(found.firstInvalid()));
         if (current.invalidRows() > 0 && !current.equals(health)) {
             trace(
-                    TraceKind.CATALOGUE_INVALID,
+                    AuctionTraceKind.CATALOGUE_INVALID,
                     "skips invalid rows of the catalogue (" + current.invalidRows() + " in all): "
                             + current.firstInvalid());
         }
@@ -88,14 +89,14 @@ final class DatabaseAccess {
             sinceMs = context.host().wallClockMs();
         }
         if (changed && reason.isEmpty()) {
-            trace(TraceKind.CATALOGUE_UP, "reaches the catalogue's database again");
+            trace(AuctionTraceKind.CATALOGUE_UP, "reaches the catalogue's database again");
         } else if (changed) {
-            trace(TraceKind.CATALOGUE_DOWN, "cannot reach the catalogue's database: " + reason);
+            trace(AuctionTraceKind.CATALOGUE_DOWN, "cannot reach the catalogue's database: " + reason);
         }
         problem = reason;
     }
 
-    void trace(TraceKind kind, String sentence) {
+    void trace(AuctionTraceKind kind, String sentence) {
         context.trace("ring", kind, Links.RING_GROUP, Uid.NOBODY, sentence);
     }
 

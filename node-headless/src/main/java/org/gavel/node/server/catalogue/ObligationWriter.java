@@ -14,6 +14,7 @@ import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.items.ItemCommand;
 import org.gavel.node.server.state.items.Obligation;
 import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.monitor.AuctionTraceKind;
 import org.gavel.protocol.trace.TraceKind;
 
 /**
@@ -99,7 +100,7 @@ final class ObligationWriter {
         boolean conflict = status == ItemStore.Status.SOLD;
         if (conflict) {
             database.trace(
-                    TraceKind.CATALOGUE_CONFLICT, "the database has another result for the item of " + auctionId);
+                    AuctionTraceKind.CATALOGUE_CONFLICT, "the database has another result for the item of " + auctionId);
         }
         ring.group().propose(new ItemCommand.Discharge(auctionId, conflict, obligation.revision()).toBytes(), 0);
         writeNext();

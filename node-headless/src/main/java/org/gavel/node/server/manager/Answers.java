@@ -20,11 +20,13 @@ final class Answers {
     static final int WAITING_MAX = 1_024;
 
     private final NodeContext context;
+    private final int founders;
     private final RingGroup<RingState> ring;
     private final Map<Long, NodeRef> waiting = new LinkedHashMap<>();
 
-    Answers(NodeContext context, RingGroup<RingState> ring) {
+    Answers(NodeContext context, int founders, RingGroup<RingState> ring) {
         this.context = context;
+        this.founders = founders;
         this.ring = ring;
     }
 
@@ -76,5 +78,10 @@ final class Answers {
 
     void stop() {
         waiting.clear();
+    }
+
+    /** Says what a ring that is still forming waits for, before it can do this. */
+    String whyForming(String what) {
+        return Founding.explain(what, founders, ring);
     }
 }

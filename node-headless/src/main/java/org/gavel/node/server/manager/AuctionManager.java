@@ -3,10 +3,11 @@ package org.gavel.node.server.manager;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.node.catalogue.store.StoreExecutor;
-import org.gavel.node.server.account.Strays;
 import org.gavel.node.server.catalogue.BuiltInCatalogue;
 import org.gavel.node.server.catalogue.Catalogue;
 import org.gavel.node.server.catalogue.ExternalCatalogue;
+import org.gavel.node.server.context.NodeSettings;
+import org.gavel.node.server.context.Strays;
 import org.gavel.node.server.state.ClusterCommand;
 import org.gavel.node.server.state.RingCommands;
 import org.gavel.node.server.state.RingState;
@@ -23,6 +24,7 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.membership.ManagerDuties;
 import org.gavel.protocol.membership.MemberRules;
 import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.LogEntry;
@@ -58,14 +60,14 @@ public final class AuctionManager implements ManagerDuties {
      * @param items the catalogue of a new ring
      * @param database the way to an external catalogue, or null
      */
-    public AuctionManager(NodeContext context, RingGroup<RingState> ring, List<Item> items, StoreExecutor database) {
+    public AuctionManager(NodeContext context, NodeSettings settings, RingGroup<RingState> ring, List<Item> items, StoreExecutor database) {
         this.context = context;
         this.ring = ring;
-        setup = new RingSetup(context, ring, items, database != null);
+        setup = new RingSetup(context, settings.founders(), ring, items, database != null);
         strays = new Strays(context);
         reports = new AuctioneerReports(context, ring);
         idle = new IdleNodes(context, ring);
-        answers = new Answers(context, ring);
+        answers = new Answers(context, settings.founders(), ring);
         names = new NameService(context, ring, answers);
         builtIn = new BuiltInCatalogue(ring::state, command -> ring.group().propose(command.toBytes(), 0) >= 0);
         ledger = new LedgerService(context, ring, answers);
@@ -73,7 +75,7 @@ public final class AuctionManager implements ManagerDuties {
         external = new ExternalCatalogue(context, ring, database);
         replacements = new ReplacementDesk(context, ring, idle, reports::newest);
         staffing = switch (context.policy()) {
-            case LAB -> new LabStaffing(context, ring, this::isBusy, idle, replacements);
+            case LAB -> new LabStaffing(context, settings, ring, this::isBusy, idle, replacements);
             case EVENT -> new EventStaffing(context, ring, reports, replacements);
         };
         starts = new StartAuctionService(
@@ -220,7 +222,7 @@ public final class AuctionManager implements ManagerDuties {
     // ---------------------------------------------------------------- messages of the auctions' nodes
 
     /** Handles a node's answer to its assignment. */
-    public void onAssignReply(NodeRef from, Message.AssignReply reply) {
+    public void onAssignReply(NodeRef from, AuctionMessage.AssignReply reply) {
         DirectoryEntry auction =
                 ring.state().directory().auction(reply.auctionId()).orElse(null);
         if (auction == null || auction.stage().isOver()) {
@@ -241,7 +243,7 @@ public final class AuctionManager implements ManagerDuties {
     }
 
     /** Handles an auctioneer's periodic report, and records in the log what the ring does not know yet. */
-    public void onActiveReport(NodeRef from, Message.ActiveReport report) {
+    public void onActiveReport(NodeRef from, AuctionMessage.ActiveReport report) {
         DirectoryEntry auction =
                 ring.state().directory().auction(report.auctionId()).orElse(null);
         if (auction == null || auction.freed()) {
@@ -276,7 +278,7 @@ public final class AuctionManager implements ManagerDuties {
     }
 
     /** Handles an auctioneer's request for another follower. */
-    public void onNeedMember(NodeRef from, Message.NeedMember need) {
+    public void onNeedMember(NodeRef from, AuctionMessage.NeedMember need) {
         DirectoryEntry auction =
                 ring.state().directory().auction(need.auctionId()).orElse(null);
         if (auction == null || auction.stage().isOver()) {

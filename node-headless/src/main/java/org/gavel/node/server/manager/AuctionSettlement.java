@@ -3,8 +3,8 @@ package org.gavel.node.server.manager;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.gavel.node.server.account.Strays;
 import org.gavel.node.server.auction.Auctioneer;
+import org.gavel.node.server.context.Strays;
 import org.gavel.node.server.state.ClusterCommand;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.command.RingCommand;
@@ -16,6 +16,7 @@ import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Message;
 
@@ -56,7 +57,7 @@ public final class AuctionSettlement {
     }
 
     /** Records a result. Without an auctioneer, any of the auction's nodes may report it, because it is committed. */
-    public void onFinished(NodeRef from, Message.Finished finished) {
+    public void onFinished(NodeRef from, AuctionMessage.Finished finished) {
         DirectoryEntry auction =
                 ring.state().directory().auction(finished.auctionId()).orElse(null);
         if (auction == null || auction.stage().isOver()) {
@@ -100,7 +101,7 @@ public final class AuctionSettlement {
     private String releaseRefusal(String itemId) {
         String auctionId =
                 ring.state().items().item(itemId).map(CatalogueItem::auctionId).orElse("");
-        Message.ActiveReport report = reports.newest(auctionId);
+        AuctionMessage.ActiveReport report = reports.newest(auctionId);
         DirectoryEntry auction = ring.state()
                 .directory()
                 .auction(auctionId)

@@ -9,6 +9,7 @@ import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 
 /** Holds what the auctioneers have reported to this manager. A new manager starts without any of it. */
@@ -18,7 +19,7 @@ public final class AuctioneerReports {
 
     private final NodeContext context;
     private final RingGroup<RingState> ring;
-    private final Map<String, Message.ActiveReport> reports = new LinkedHashMap<>();
+    private final Map<String, AuctionMessage.ActiveReport> reports = new LinkedHashMap<>();
 
     /** When each auction was last known to sell, or else when this manager began. */
     private final Map<String, Long> sellingAtMs = new LinkedHashMap<>();
@@ -59,13 +60,13 @@ public final class AuctioneerReports {
     }
 
     /** Stores a report against which there is no {@link #objection}. */
-    void add(Message.ActiveReport report) {
+    void add(AuctionMessage.ActiveReport report) {
         reports.put(report.auctionId(), report);
         heardAtMs.put(report.auctionId(), context.host().nowMs());
         noteWhoSells(report);
     }
 
-    private void noteWhoSells(Message.ActiveReport report) {
+    private void noteWhoSells(AuctionMessage.ActiveReport report) {
         if (sells(report)) {
             sellingAtMs.put(report.auctionId(), context.host().nowMs());
         } else if (report.state().equals("paused")) {
@@ -74,7 +75,7 @@ public final class AuctioneerReports {
     }
 
     /** Returns the newest report of an auction's auctioneer, or null. */
-    public Message.ActiveReport newest(String auctionId) {
+    public AuctionMessage.ActiveReport newest(String auctionId) {
         return reports.get(auctionId);
     }
 
@@ -84,8 +85,8 @@ public final class AuctioneerReports {
     }
 
     /** Returns why a report does not count, or null. The group may have elected a node that the ring has replaced. */
-    String objection(NodeRef from, DirectoryEntry auction, Message.ActiveReport report) {
-        Message.ActiveReport newest = reports.get(auction.auctionId());
+    String objection(NodeRef from, DirectoryEntry auction, AuctionMessage.ActiveReport report) {
+        AuctionMessage.ActiveReport newest = reports.get(auction.auctionId());
         long known = Math.max(auction.group().epoch(), newest == null ? 0 : newest.epoch());
         if (!report.active().sameStart(from) || !ring.isMember(from.peer())) {
             return "the sender reports for another node or is not a member of the ring";
@@ -105,7 +106,7 @@ public final class AuctioneerReports {
 
     /** Returns true if the node is the auctioneer by the newest report, or else by the ring's log. */
     boolean isAuctioneer(NodeRef node, DirectoryEntry auction) {
-        Message.ActiveReport newest = reports.get(auction.auctionId());
+        AuctionMessage.ActiveReport newest = reports.get(auction.auctionId());
         if (newest != null && newest.epoch() >= auction.group().epoch()) {
             return newest.active().sameStart(node);
         }
@@ -115,7 +116,7 @@ public final class AuctioneerReports {
 
     /** Returns true if the last auctioneer is alive and still reports. A deposed one may be alive, but is silent. */
     boolean isLed(DirectoryEntry auction) {
-        Message.ActiveReport report = reports.get(auction.auctionId());
+        AuctionMessage.ActiveReport report = reports.get(auction.auctionId());
         NodeRef active = report != null ? report.active() : auction.group().activeNode();
         return active != null && lives(active) && isRecent(heardAtMs.get(auction.auctionId()));
     }
@@ -131,7 +132,7 @@ public final class AuctioneerReports {
         return reports.containsKey(auctionId) && sells(reports.get(auctionId));
     }
 
-    private boolean sells(Message.ActiveReport report) {
+    private boolean sells(AuctionMessage.ActiveReport report) {
         return !report.state().equals("paused")
                 && lives(report.active())
                 && isRecent(heardAtMs.get(report.auctionId()));
@@ -149,7 +150,7 @@ public final class AuctioneerReports {
 
     private boolean answersFor(DirectoryEntry auction, NodeRef follower) {
         NodeRef active = auction.group().activeNode();
-        Message.ActiveReport report = reports.get(auction.auctionId());
+        AuctionMessage.ActiveReport report = reports.get(auction.auctionId());
         return active != null && (report == null || report.members().contains(follower.uid())) && lives(active);
     }
 

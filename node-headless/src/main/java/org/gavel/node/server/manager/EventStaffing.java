@@ -16,6 +16,7 @@ import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.Message;
@@ -122,7 +123,7 @@ final class EventStaffing implements RingStaffing {
         return ring.state().directory().auctionsRunning().stream()
                 .map(DirectoryEntry::auctionId)
                 .allMatch(sale -> {
-                    Message.ActiveReport report = reports.newest(sale);
+                    AuctionMessage.ActiveReport report = reports.newest(sale);
                     return report != null
                             && reports.hasRecent(sale)
                             && !report.voters().isEmpty()
@@ -204,19 +205,19 @@ final class EventStaffing implements RingStaffing {
 
     /** Every member of the ring serves every sale. */
     @Override
-    public List<Uid> membersToRecord(Message.ActiveReport report) {
+    public List<Uid> membersToRecord(AuctionMessage.ActiveReport report) {
         return List.of();
     }
 
     @Override
-    public void onReport(DirectoryEntry auction, Message.ActiveReport report) {}
+    public void onReport(DirectoryEntry auction, AuctionMessage.ActiveReport report) {}
 
     @Override
-    public void onNeedMember(NodeRef auctioneer, DirectoryEntry auction, Message.NeedMember need) {
+    public void onNeedMember(NodeRef auctioneer, DirectoryEntry auction, AuctionMessage.NeedMember need) {
         replacements.inviteMissing(auction, ring.state().event().voters(), need);
     }
 
     /** No other node can take a voter's place, and the auctioneer asks for it again. */
     @Override
-    public void onRefusal(NodeRef node, DirectoryEntry auction, Message.ActiveReport report) {}
+    public void onRefusal(NodeRef node, DirectoryEntry auction, AuctionMessage.ActiveReport report) {}
 }

@@ -1,6 +1,6 @@
 package org.gavel.node.server.manager;
 
-import org.gavel.node.server.account.NodeSummary;
+import org.gavel.node.server.context.NodeSummary;
 import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
@@ -15,8 +15,7 @@ public final class Founding {
      *
      * @param what what has to wait, such as 'auctions start'
      */
-    public static String explain(String what, NodeContext context, RingGroup<RingState> ring) {
-        int founders = context.settings().founders();
+    public static String explain(String what, int founders, RingGroup<RingState> ring) {
         int members = ring.view().size();
         if (ring.state().founded() || members >= founders) {
             return "the ring is still forming; try again in a moment";

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Placement;
+import org.gavel.node.server.context.NodeSettings;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
@@ -13,6 +14,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Message;
@@ -36,6 +38,7 @@ final class LabStaffing implements RingStaffing {
     }
 
     private final NodeContext context;
+    private final NodeSettings settings;
     private final RingGroup<RingState> ring;
     private final BooleanSupplier isStarting;
     private final IdleNodes idle;
@@ -48,12 +51,13 @@ final class LabStaffing implements RingStaffing {
     private long steppedDownMs = Long.MIN_VALUE / 2;
 
     LabStaffing(
-            NodeContext context,
+            NodeContext context, NodeSettings settings,
             RingGroup<RingState> ring,
             BooleanSupplier isStarting,
             IdleNodes idle,
             ReplacementDesk replacements) {
         this.context = context;
+        this.settings = settings;
         this.ring = ring;
         this.isStarting = isStarting;
         this.idle = idle;
@@ -76,7 +80,7 @@ final class LabStaffing implements RingStaffing {
     /** The events of version 0.4 were labs whose nodes could serve several auctions. */
     @Override
     public void onView() {
-        if (context.settings().eventTitle() != null && !ring.state().duties().sharesNodes()) {
+        if (settings.eventTitle() != null && !ring.state().duties().sharesNodes()) {
             ring.group().propose(new DirectoryCommand.Share().toBytes(), 0);
         }
     }
@@ -130,7 +134,7 @@ final class LabStaffing implements RingStaffing {
 
     @Override
     public String refusal(DirectoryCommand.Start start) {
-        int followers = context.settings().minFollowers();
+        int followers = settings.minFollowers();
         int free = idle.free().size();
         if (free > followers) {
             return null;
@@ -165,7 +169,7 @@ final class LabStaffing implements RingStaffing {
 
     @Override
     public int acceptancesNeeded(DirectoryEntry auction) {
-        return 1 + context.settings().minFollowers();
+        return 1 + settings.minFollowers();
     }
 
     @Override
@@ -174,23 +178,23 @@ final class LabStaffing implements RingStaffing {
     }
 
     @Override
-    public List<Uid> membersToRecord(Message.ActiveReport report) {
+    public List<Uid> membersToRecord(AuctionMessage.ActiveReport report) {
         return report.members();
     }
 
     @Override
-    public void onReport(DirectoryEntry auction, Message.ActiveReport report) {
+    public void onReport(DirectoryEntry auction, AuctionMessage.ActiveReport report) {
         replacements.nameAgain(auction, report);
         rebalancer.onReport(auction, report);
     }
 
     @Override
-    public void onNeedMember(NodeRef auctioneer, DirectoryEntry auction, Message.NeedMember need) {
+    public void onNeedMember(NodeRef auctioneer, DirectoryEntry auction, AuctionMessage.NeedMember need) {
         replacements.onNeedMember(auctioneer, auction, need);
     }
 
     @Override
-    public void onRefusal(NodeRef node, DirectoryEntry auction, Message.ActiveReport report) {
+    public void onRefusal(NodeRef node, DirectoryEntry auction, AuctionMessage.ActiveReport report) {
         replacements.replace(node, auction, report);
     }
 }

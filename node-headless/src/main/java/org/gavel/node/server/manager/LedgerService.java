@@ -19,6 +19,7 @@ import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -44,7 +45,7 @@ public final class LedgerService {
     }
 
     /** Appends an entry to the ledger. */
-    public void onRecord(NodeRef client, Message.Request request) {
+    public void onRecord(NodeRef client, AuctionMessage.Request request) {
         decide(client, request, (argument, requestId) -> {
             EventStateCommand.Enter entry = EventStateCommand.Enter.read(
                     argument, requestId, request.client(), context.host().wallClockMs());
@@ -58,7 +59,7 @@ public final class LedgerService {
     }
 
     /** Admits a clerk, or closes or opens the desk. Only the sale's organiser may do the latter. */
-    public void onDesk(NodeRef client, Message.Request request) {
+    public void onDesk(NodeRef client, AuctionMessage.Request request) {
         decide(client, request, (argument, requestId) -> {
             EventStateCommand.Desk desk = EventStateCommand.Desk.read(argument, requestId);
             Assignment sale = ring.state()
@@ -81,24 +82,24 @@ public final class LedgerService {
     }
 
     /** Keeps a paddle that a clerk is about to use from being allotted. */
-    public void onReserve(NodeRef client, Message.Request request) {
+    public void onReserve(NodeRef client, AuctionMessage.Request request) {
         decide(client, request, EventStateCommand.Reserve::read);
     }
 
     /** Erases the guests' names. In a cluster with operators, the link layer has already demanded one's signature. */
-    public void onErase(NodeRef client, Message.Request request) {
+    public void onErase(NodeRef client, AuctionMessage.Request request) {
         decide(client, request, ClusterCommand.Erase::read);
     }
 
     /** Answers with the bidder's paddle, and returns false if the bidder has none yet. */
-    public boolean giveAllottedPaddle(NodeRef client, Message.Request request) {
+    public boolean giveAllottedPaddle(NodeRef client, AuctionMessage.Request request) {
         OptionalInt paddle = ring.state().event().paddles().of(request.client());
         paddle.ifPresent(number -> answers.give(client, request.requestId(), ReplyCode.OK, paddleJson(number)));
         return paddle.isPresent();
     }
 
     /** Allots a paddle to a bidder who has none. */
-    public void onPaddle(NodeRef client, Message.Request request) {
+    public void onPaddle(NodeRef client, AuctionMessage.Request request) {
         answers.decide(
                 client,
                 request.requestId(),
@@ -129,12 +130,12 @@ public final class LedgerService {
         return Json.object("paddle", paddle).toString();
     }
 
-    private void decide(NodeRef client, Message.Request request, CommandReader reader) {
+    private void decide(NodeRef client, AuctionMessage.Request request, CommandReader reader) {
         if (answers.giveDecided(client, request.requestId())) {
             return;
         }
         if (!ring.state().founded()) {
-            String reason = Founding.explain("the ledger can be changed", context, ring);
+            String reason = answers.whyForming("the ledger can be changed");
             answers.give(client, request.requestId(), ReplyCode.FORMING, reason);
             return;
         }

@@ -12,6 +12,7 @@ import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Message;
 
@@ -36,7 +37,7 @@ final class Rebalancer {
         placement = new Placement(context::machineOf);
     }
 
-    void onReport(DirectoryEntry auction, Message.ActiveReport report) {
+    void onReport(DirectoryEntry auction, AuctionMessage.ActiveReport report) {
         if (isSteady(auction, report)) {
             placement
                     .nextMove(
@@ -61,7 +62,7 @@ final class Rebalancer {
     }
 
     /** Returns true if the group is full and commits, and the auctioneer and the ring agree on its members. */
-    private boolean isSteady(DirectoryEntry auction, Message.ActiveReport report) {
+    private boolean isSteady(DirectoryEntry auction, AuctionMessage.ActiveReport report) {
         List<NodeRef> members = auction.group().members();
         return auction.stage() == AuctionStage.RUNNING
                 && AuctionStatus.of(report.state()).isServed()

@@ -13,6 +13,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -108,6 +109,6 @@ public final class RecoveryService {
                 .view()
                 .member(node.uid())
                 .ifPresent(
-                        member -> links.send(member.node(), auction.assignment().group(), new Message.Recover(epoch)));
+                        member -> links.send(member.node(), auction.assignment().group(), new AuctionMessage.Recover(epoch)));
     }
 }

@@ -15,6 +15,7 @@ import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Message;
 
@@ -24,18 +25,18 @@ import org.gavel.protocol.wire.Message;
  */
 final class ReplacementDesk {
     /** An auctioneer's request that has not been handled yet. */
-    private record Waiting(NodeRef active, Message.NeedMember need) { }
+    private record Waiting(NodeRef active, AuctionMessage.NeedMember need) { }
 
     private final NodeContext context;
     private final RingGroup<RingState> ring;
     private final IdleNodes idle;
     private final Placement placement;
-    private final Function<String, Message.ActiveReport> reports;
+    private final Function<String, AuctionMessage.ActiveReport> reports;
     /** The latest request of each auction whose members are being changed in the ring's log. */
     private final Map<String, Waiting> waiting = new LinkedHashMap<>();
 
     /** @param reports returns the latest report of an auction's auctioneer, or null */
-    ReplacementDesk(NodeContext context, RingGroup<RingState> ring, IdleNodes idle, Function<String, Message.ActiveReport> reports) {
+    ReplacementDesk(NodeContext context, RingGroup<RingState> ring, IdleNodes idle, Function<String, AuctionMessage.ActiveReport> reports) {
         this.context = context;
         this.ring = ring;
         this.idle = idle;
@@ -47,7 +48,7 @@ final class ReplacementDesk {
      * Handles an auctioneer's request for nodes. It waits while a change of that auction's members is uncommitted, because a second change would undo the
      * first.
      */
-    void onNeedMember(NodeRef active, DirectoryEntry auction, Message.NeedMember need) {
+    void onNeedMember(NodeRef active, DirectoryEntry auction, AuctionMessage.NeedMember need) {
         if (idle.isUnderWay(auction.auctionId())) {
             waiting.put(auction.auctionId(), new Waiting(active, need));
             return;
@@ -77,11 +78,11 @@ final class ReplacementDesk {
     }
 
     /** Invites those of the nodes that respond, and that the auctioneer does not count yet. */
-    void inviteMissing(DirectoryEntry auction, List<NodeRef> nodes, Message.NeedMember need) {
+    void inviteMissing(DirectoryEntry auction, List<NodeRef> nodes, AuctionMessage.NeedMember need) {
         nodes.stream().filter(n -> isThere(n) && !need.members().contains(n.uid())).forEach(n -> invite(auction, n));
     }
 
-    private void fill(NodeRef active, DirectoryEntry auction, List<NodeRef> present, Message.NeedMember need, boolean nobodyComes) {
+    private void fill(NodeRef active, DirectoryEntry auction, List<NodeRef> present, AuctionMessage.NeedMember need, boolean nobodyComes) {
         // A node that the auctioneer has just lost comes last, because it may still be unreachable.
         Map<Boolean, List<NodeRef>> byLost = idle.candidatesFor(auction).stream().collect(Collectors.partitioningBy(n -> need.lost().contains(n.uid())));
         List<NodeRef> members = new ArrayList<>(present);
@@ -94,8 +95,8 @@ final class ReplacementDesk {
         }
     }
 
-    private void sayNoneIsIdle(NodeRef active, DirectoryEntry auction, Message.NeedMember need) {
-        context.links().send(active, auction.assignment().group(), new Message.Replacement(auction.auctionId(), null, 0));
+    private void sayNoneIsIdle(NodeRef active, DirectoryEntry auction, AuctionMessage.NeedMember need) {
+        context.links().send(active, auction.assignment().group(), new AuctionMessage.Replacement(auction.auctionId(), null, 0));
         // A member that the auctioneer has lost, but that responds here, may have been reset and can join again.
         auction.group().members().stream().filter(m -> need.lost().contains(m.uid()) && !need.members().contains(m.uid()) && isThere(m)).findFirst()
             .ifPresent(m -> invite(auction, m));
@@ -105,7 +106,7 @@ final class ReplacementDesk {
      * Assigns a node again that the ring has taken out of the auction, but that the auctioneer still uses, because it was wrongly presumed dead. That needs
      * a free place, or one whose node is gone. Otherwise the auctioneer releases the node.
      */
-    void nameAgain(DirectoryEntry auction, Message.ActiveReport report) {
+    void nameAgain(DirectoryEntry auction, AuctionMessage.ActiveReport report) {
         List<NodeRef> members = new ArrayList<>(auction.group().members());
         List<NodeRef> again = ring.view().nodes().stream()
             .filter(n -> report.members().contains(n.uid()) && ring.state().duties().mayJoin(n, auction) && !ring.isDead(n.uid())).toList();
@@ -142,13 +143,13 @@ final class ReplacementDesk {
     }
 
     /** Handles an invited node's answer. If it accepts, the auctioneer receives its log ID. */
-    void onAssignReply(NodeRef from, DirectoryEntry auction, Message.AssignReply reply, RingStaffing staffing) {
-        Message.ActiveReport report = reports.apply(auction.auctionId());
+    void onAssignReply(NodeRef from, DirectoryEntry auction, AuctionMessage.AssignReply reply, RingStaffing staffing) {
+        AuctionMessage.ActiveReport report = reports.apply(auction.auctionId());
         if (report == null) {
             return; // This manager is new, and the auctioneer will ask again.
         }
         if (reply.accepted()) {
-            context.links().send(report.active(), auction.assignment().group(), new Message.Replacement(auction.auctionId(), from, reply.logId()));
+            context.links().send(report.active(), auction.assignment().group(), new AuctionMessage.Replacement(auction.auctionId(), from, reply.logId()));
             return;
         }
         idle.refused(from);
@@ -157,7 +158,7 @@ final class ReplacementDesk {
     }
 
     /** Gives the place of a node that has refused it to an idle one. */
-    void replace(NodeRef from, DirectoryEntry auction, Message.ActiveReport report) {
+    void replace(NodeRef from, DirectoryEntry auction, AuctionMessage.ActiveReport report) {
         List<NodeRef> kept = auction.group().members().stream().filter(m -> !m.sameStart(from)).toList();
         boolean inTheMaking = auction.group().contains(from.uid()) && !report.members().contains(from.uid());
         if (inTheMaking && !idle.isUnderWay(auction.auctionId())) {
@@ -168,7 +169,7 @@ final class ReplacementDesk {
     /** Invites the new members once the ring's log has recorded them. */
     void onMembers(DirectoryEntry auction) {
         idle.applied(auction.auctionId());
-        Message.ActiveReport report = reports.apply(auction.auctionId());
+        AuctionMessage.ActiveReport report = reports.apply(auction.auctionId());
         if (report != null) {
             auction.group().members().stream().filter(m -> !report.members().contains(m.uid())).forEach(m -> invite(auction, m));
         }

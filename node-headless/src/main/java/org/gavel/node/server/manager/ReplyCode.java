@@ -1,9 +1,10 @@
 package org.gavel.node.server.manager;
 
 import org.gavel.protocol.client.RefusalCode;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 
-/** The outcome of a client's request, as a {@link Message.Reply} carries it. */
+/** The outcome of a client's request, as a {@link AuctionMessage.Reply} carries it. */
 public enum ReplyCode {
     /** The request succeeded. The body is JSON; with every other code it is a sentence. */
     OK("ok"),
@@ -51,7 +52,7 @@ public enum ReplyCode {
     }
 
     /** Builds a reply with this code. */
-    public Message.Reply reply(long requestId, String body) {
-        return new Message.Reply(requestId, wireName, body);
+    public AuctionMessage.Reply reply(long requestId, String body) {
+        return new AuctionMessage.Reply(requestId, wireName, body);
     }
 }

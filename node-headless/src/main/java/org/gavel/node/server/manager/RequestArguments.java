@@ -6,6 +6,7 @@ import com.google.gson.JsonParser;
 import org.gavel.protocol.client.requests.LedgerPage;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 
 /** Reads a request's JSON argument. A bad argument causes an {@link IllegalArgumentException} for the client to see. */
@@ -13,11 +14,11 @@ public final class RequestArguments {
     private RequestArguments() {}
 
     /** Returns the incarnation that a {@code forget} or {@code recover} request names. */
-    public static PeerId node(Message.Request request) {
+    public static PeerId node(AuctionMessage.Request request) {
         return new PeerId(Uid.parseHex(field(request, "node")), Long.parseLong(field(request, "incarnation")));
     }
 
-    public static LedgerPage.Position ledgerPosition(Message.Request request) {
+    public static LedgerPage.Position ledgerPosition(AuctionMessage.Request request) {
         return new LedgerPage.Position(
                 Long.parseLong(field(request, "foundation")),
                 Long.parseLong(field(request, "epoch")),
@@ -26,7 +27,7 @@ public final class RequestArguments {
                 field(request, "erasure"));
     }
 
-    public static String field(Message.Request request, String name) {
+    public static String field(AuctionMessage.Request request, String name) {
         try {
             JsonObject object = JsonParser.parseString(request.argument()).getAsJsonObject();
             return object.get(name).getAsString();

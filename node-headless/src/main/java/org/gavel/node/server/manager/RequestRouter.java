@@ -1,8 +1,9 @@
 package org.gavel.node.server.manager;
 
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.RequestKind;
 
 /** Passes each request that changes the ring's state to the manager's service for it. */
 public final class RequestRouter {
@@ -38,7 +39,7 @@ public final class RequestRouter {
      * Answers a request that is already fulfilled, and returns true if so. A paddle never changes, so it needs no
      * quorum.
      */
-    public boolean answerWithoutQuorum(RequestKind kind, NodeRef client, Message.Request request) {
+    public boolean answerWithoutQuorum(RequestKind kind, NodeRef client, AuctionMessage.Request request) {
         return kind == RequestKind.PADDLE && ledger.giveAllottedPaddle(client, request);
     }
 
@@ -47,7 +48,7 @@ public final class RequestRouter {
      *
      * @throws IllegalArgumentException with the reason for the client, if the request is refused at once
      */
-    public void onRequest(RequestKind kind, NodeRef client, Message.Request request) {
+    public void onRequest(RequestKind kind, NodeRef client, AuctionMessage.Request request) {
         long requestId = request.requestId();
         switch (kind) {
             case START -> start(client, request);
@@ -71,7 +72,7 @@ public final class RequestRouter {
         }
     }
 
-    private void recover(NodeRef client, Message.Request request) {
+    private void recover(NodeRef client, AuctionMessage.Request request) {
         recoveries.onRecover(
                 client,
                 request.requestId(),
@@ -80,7 +81,7 @@ public final class RequestRouter {
                 Long.parseLong(RequestArguments.field(request, "epoch")));
     }
 
-    private void start(NodeRef client, Message.Request request) {
+    private void start(NodeRef client, AuctionMessage.Request request) {
         if (staffing.isDraining()) {
             answers.give(client, request.requestId(), ReplyCode.NOT_MANAGER, "this manager is stepping down");
         } else {
@@ -88,7 +89,7 @@ public final class RequestRouter {
         }
     }
 
-    private void release(NodeRef client, Message.Request request) {
+    private void release(NodeRef client, AuctionMessage.Request request) {
         String itemId = RequestArguments.field(request, "itemId");
         StartArguments.checkItemId(itemId);
         settlement.onRelease(client, request.requestId(), itemId);

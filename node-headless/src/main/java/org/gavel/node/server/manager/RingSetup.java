@@ -19,13 +19,15 @@ final class RingSetup {
     }
 
     private final NodeContext context;
+    private final int founders;
     private final RingGroup<RingState> ring;
     private final RingCommand catalogue;
     private final Timers<Timer> timers;
 
     /** Creates the setup for a ring that will sell these items, or those of a database. */
-    RingSetup(NodeContext context, RingGroup<RingState> ring, List<Item> items, boolean hasDatabase) {
+    RingSetup(NodeContext context, int founders, RingGroup<RingState> ring, List<Item> items, boolean hasDatabase) {
         this.context = context;
+        this.founders = founders;
         this.ring = ring;
         catalogue = hasDatabase ? new ItemCommand.Connect() : ItemCommand.Catalogue.of(items);
         timers = new Timers<>(context.host(), timer -> markFoundedOnceKnown());
@@ -46,13 +48,13 @@ final class RingSetup {
 
     private boolean awaitsFounding() {
         return !ring.state().founded()
-                && ring.view().size() >= context.settings().founders();
+                && ring.view().size() >= founders;
     }
 
     /** A node that does not know yet that it is a member could bootstrap another ring after a power cut. */
     private void markFoundedOnceKnown() {
         if (awaitsFounding()
-                && ring.group().informedAcceptors() >= context.settings().founders()) {
+                && ring.group().informedAcceptors() >= founders) {
             ring.group().propose(new ClusterCommand.Founded().toBytes(), 0);
         } else if (awaitsFounding()) {
             timers.set(Timer.FOUNDERS, RETRY_MS);

@@ -6,6 +6,7 @@ import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.membership.MemberRules;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -51,12 +52,12 @@ public sealed interface RingStaffing extends MemberRules permits LabStaffing, Ev
     int acceptorsWanted();
 
     /** Returns the members that the ring's log records together with a new auctioneer. */
-    List<Uid> membersToRecord(Message.ActiveReport report);
+    List<Uid> membersToRecord(AuctionMessage.ActiveReport report);
 
-    void onReport(DirectoryEntry auction, Message.ActiveReport report);
+    void onReport(DirectoryEntry auction, AuctionMessage.ActiveReport report);
 
-    void onNeedMember(NodeRef auctioneer, DirectoryEntry auction, Message.NeedMember need);
+    void onNeedMember(NodeRef auctioneer, DirectoryEntry auction, AuctionMessage.NeedMember need);
 
     /** Handles a node that has refused to join a running auction. */
-    void onRefusal(NodeRef node, DirectoryEntry auction, Message.ActiveReport report);
+    void onRefusal(NodeRef node, DirectoryEntry auction, AuctionMessage.ActiveReport report);
 }

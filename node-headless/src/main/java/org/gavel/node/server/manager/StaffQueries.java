@@ -8,6 +8,7 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.wire.Json;
@@ -27,13 +28,13 @@ public final class StaffQueries {
     }
 
     /** Returns the contact details of all paddles. */
-    public String contacts(NodeRef client, Message.Request request) {
+    public String contacts(NodeRef client, AuctionMessage.Request request) {
         GuestSecrets secrets = admitted(client, request, "see contact details");
         return Json.object("contacts", secrets.contacts().toJson()).toString();
     }
 
     /** Returns the short codes of those of the requested paddles that have one. */
-    public String shortCodes(NodeRef client, Message.Request request) {
+    public String shortCodes(NodeRef client, AuctionMessage.Request request) {
         GuestSecrets secrets = admitted(client, request, "see short codes");
         Map<Integer, ShortCode> codes = new HashMap<>();
         WebService.read(request, in -> in.list("paddles", SaleWord.PADDLE_MAX, WebGuest::paddleIn))
@@ -41,13 +42,13 @@ public final class StaffQueries {
         return Json.object("shortCodes", ShortCode.toJson(codes)).toString();
     }
 
-    private GuestSecrets admitted(NodeRef client, Message.Request request, String work) {
+    private GuestSecrets admitted(NodeRef client, AuctionMessage.Request request, String work) {
         requireClerk(client, request, work);
         return ring.state().event().web().secrets();
     }
 
     /** Refuses a client that may not be a clerk. */
-    public void requireClerk(NodeRef client, Message.Request request, String work) {
+    public void requireClerk(NodeRef client, AuctionMessage.Request request, String work) {
         access.refusal(client, request.client(), work).ifPresent(refusal -> {
             throw new IllegalArgumentException(refusal);
         });

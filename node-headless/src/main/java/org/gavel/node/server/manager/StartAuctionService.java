@@ -22,6 +22,7 @@ import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
@@ -67,7 +68,7 @@ public final class StartAuctionService {
     private final Answers answers;
     private final NameService names;
     private final DatabaseClaims database;
-    private final Function<String, Message.ActiveReport> reports;
+    private final Function<String, AuctionMessage.ActiveReport> reports;
     private final Timers<Timer> timers;
     /** The nodes that have accepted each pending assignment. The size of the catalogue bounds this map. */
     private final Map<String, Set<Uid>> accepted = new LinkedHashMap<>();
@@ -99,7 +100,7 @@ public final class StartAuctionService {
             Answers answers,
             NameService names,
             DatabaseClaims database,
-            Function<String, Message.ActiveReport> reports) {
+            Function<String, AuctionMessage.ActiveReport> reports) {
         this.reports = reports;
         this.context = context;
         this.ring = ring;
@@ -161,7 +162,7 @@ public final class StartAuctionService {
     // ---------------------------------------------------------------- start requests
 
     /** Handles a start request. A repeated request with the same ID starts no second auction. */
-    public void onStart(NodeRef client, Message.Request request, StartArguments arguments) {
+    public void onStart(NodeRef client, AuctionMessage.Request request, StartArguments arguments) {
         long id = request.requestId();
         if (isRepeat(client, id)) {
             return;
@@ -262,7 +263,7 @@ public final class StartAuctionService {
         return idle.propose(start.requestId(), members, new DirectoryCommand.Claim(start, members, acceptors, true));
     }
 
-    private static DirectoryCommand.Start start(Message.Request request, StartArguments arguments) {
+    private static DirectoryCommand.Start start(AuctionMessage.Request request, StartArguments arguments) {
         return new DirectoryCommand.Start(
                 arguments.itemId(),
                 Answers.name(request.requestId()),
@@ -290,7 +291,7 @@ public final class StartAuctionService {
 
     /** An auctioneer reports the close before the ring's log has the result, and a client may be quicker than that. */
     private boolean endsSoon(DirectoryEntry auction) {
-        Message.ActiveReport report = reports.apply(auction.auctionId());
+        AuctionMessage.ActiveReport report = reports.apply(auction.auctionId());
         if (report == null) {
             return false;
         }
@@ -299,7 +300,7 @@ public final class StartAuctionService {
     }
 
     private String refusal(DirectoryCommand.Start start) {
-        return state().founded() ? staffing.refusal(start) : Founding.explain("auctions start", context, ring);
+        return state().founded() ? staffing.refusal(start) : answers.whyForming("auctions start");
     }
 
     private void answer(NodeRef client, long requestId, DirectoryEntry auction) {
@@ -342,7 +343,7 @@ public final class StartAuctionService {
         timers.setIfIdle(new Timer(auction.auctionId(), Due.OVERDUE), LAPSE_MS);
         if (auction.stage() == AuctionStage.ASSIGNED) {
             claimInDatabase(auction);
-            Message.Assign assign = auction.toAssign(
+            AuctionMessage.Assign assign = auction.toAssign(
                     ring.view().id(),
                     ring.group().epoch(),
                     staffing.firstMembers(auction),

@@ -18,6 +18,7 @@ import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.text.Names;
 import org.gavel.protocol.web.GuestContact;
@@ -49,7 +50,7 @@ public final class WebService {
     }
 
     /** Checks a guest in, or answers at once with the guest who has the token. */
-    public void onCheckIn(NodeRef client, Message.Request request) {
+    public void onCheckIn(NodeRef client, AuctionMessage.Request request) {
         String tokenHash = read(request, WebChange::tokenHash);
         ring.state()
                 .event()
@@ -64,7 +65,7 @@ public final class WebService {
                         () -> checkIn(client, request, tokenHash));
     }
 
-    private void checkIn(NodeRef client, Message.Request request, String tokenHash) {
+    private void checkIn(NodeRef client, AuctionMessage.Request request, String tokenHash) {
         String name = Names.parse(read(request, in -> in.text("name", Integer.MAX_VALUE)));
         if (Names.key(name).matches("(paddle ?)?[0-9]+")) {
             throw new IllegalArgumentException("this name would be mistaken for a paddle; give your own name");
@@ -76,7 +77,7 @@ public final class WebService {
     }
 
     /** Signs a phone in with a short code. A wrong code gets an empty answer, and leaves nothing in the log. */
-    public void onSignIn(NodeRef client, Message.Request request) {
+    public void onSignIn(NodeRef client, AuctionMessage.Request request) {
         WebChange.CodeSignIn signIn = (WebChange.CodeSignIn) read(request, in -> WebChange.read(request.kind(), in));
         WebState web = ring.state().event().web();
         Optional<WebGuest> known = web.guestOfToken(signIn.tokenHash()).filter(it -> it.paddle() == signIn.paddle());
@@ -91,7 +92,7 @@ public final class WebService {
      * Signs out a whole paddle for a clerk, or one token for anybody. An unknown token goes through the log too,
      * because a deposed manager may lack its check-in.
      */
-    public void onSignOut(NodeRef client, Message.Request request) {
+    public void onSignOut(NodeRef client, AuctionMessage.Request request) {
         if (read(request, in -> in.has("paddle"))) {
             onChange(client, request);
         } else if (isFounded(client, request, "phones can sign out")) {
@@ -100,7 +101,7 @@ public final class WebService {
     }
 
     /** Answers with the short code of a token's paddle, which gets the proposed one if it has none. */
-    public void onOwnCode(NodeRef client, Message.Request request) {
+    public void onOwnCode(NodeRef client, AuctionMessage.Request request) {
         WebChange.OwnCode own = (WebChange.OwnCode) read(request, in -> WebChange.read(request.kind(), in));
         if (ring.state().event().web().guestOfToken(own.tokenHash()).isPresent()
                 && codeOf(own).isEmpty()) {
@@ -125,7 +126,7 @@ public final class WebService {
     }
 
     /** Publishes a member's address for the incarnation that is in the view. */
-    public void onAnnounce(NodeRef client, Message.Request request) {
+    public void onAnnounce(NodeRef client, AuctionMessage.Request request) {
         WebAddress address = read(request, WebAddress::fromJson);
         NodeRef node = ring.view().member(address.node()).map(Member::node).orElse(null);
         if (node == null) {
@@ -143,7 +144,7 @@ public final class WebService {
     }
 
     /** Removes the address of the member that sends the request. */
-    public void onWithdraw(NodeRef node, Message.Request request) {
+    public void onWithdraw(NodeRef node, AuctionMessage.Request request) {
         if (!ring.view().contains(node.peer())) {
             throw new IllegalArgumentException("only a member of the ring can withdraw its address");
         }
@@ -151,7 +152,7 @@ public final class WebService {
     }
 
     /** Changes tokens, short codes, contact details, a block, pictures or the event's profile. */
-    public void onChange(NodeRef client, Message.Request request) {
+    public void onChange(NodeRef client, AuctionMessage.Request request) {
         if (answers.giveDecided(client, request.requestId())
                 || !isFounded(client, request, "guests and pictures can be changed")) {
             return;
@@ -236,21 +237,21 @@ public final class WebService {
     }
 
     /** Returns false, and tells the client so, while the ring may still be replaced by another. */
-    private boolean isFounded(NodeRef client, Message.Request request, String whatWaits) {
+    private boolean isFounded(NodeRef client, AuctionMessage.Request request, String whatWaits) {
         if (!ring.state().founded()) {
-            answers.give(client, request.requestId(), ReplyCode.FORMING, Founding.explain(whatWaits, context, ring));
+            answers.give(client, request.requestId(), ReplyCode.FORMING, answers.whyForming(whatWaits));
         }
         return ring.state().founded();
     }
 
-    private void propose(NodeRef client, Message.Request request, WebChange change) {
+    private void propose(NodeRef client, AuctionMessage.Request request, WebChange change) {
         answers.decide(
                 client,
                 request.requestId(),
                 new EventStateCommand.Web(Answers.name(request.requestId()), change, KeptPaddles.ENTERED));
     }
 
-    static <T> T read(Message.Request request, JsonFields.Reader<T> reader) {
+    static <T> T read(AuctionMessage.Request request, JsonFields.Reader<T> reader) {
         try {
             return reader.read(JsonFields.parse(request.argument().getBytes(StandardCharsets.UTF_8), "the request"));
         } catch (MalformedException e) {

@@ -24,10 +24,11 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.membership.Membership;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Continues an event without a majority (protocol.md section 8). The node that a client asks gathers the others' copies
@@ -53,7 +54,7 @@ public final class Continuations {
     }
 
     /** Handles a request that needs no ring, and returns false for any other. */
-    public boolean onRequest(NodeRef client, Message.Request request) {
+    public boolean onRequest(NodeRef client, AuctionMessage.Request request) {
         if (!context.policy().recoversByItself()) {
             return false;
         }
@@ -72,11 +73,11 @@ public final class Continuations {
         return true;
     }
 
-    public void onReply(Message.Reply reply) {
+    public void onReply(AuctionMessage.Reply reply) {
         handover.onReply(reply);
     }
 
-    private void begin(NodeRef client, Message.Request message) {
+    private void begin(NodeRef client, AuctionMessage.Request message) {
         Continuation.Request request = ReplyJson.read(message.argument(), Continuation.Request.class);
         if (request.copies() == null
                 || request.copies().isEmpty()
@@ -98,7 +99,7 @@ public final class Continuations {
                 }));
     }
 
-    private void finish(NodeRef client, Message.Request message, Continuation.Request request, EventCopy copy) {
+    private void finish(NodeRef client, AuctionMessage.Request message, Continuation.Request request, EventCopy copy) {
         RestorableEvent event;
         RemainingComputers computers;
         Continuation outcome;
@@ -244,7 +245,7 @@ public final class Continuations {
                 current.ring() == null ? 0 : current.ring().group().highestEpoch());
     }
 
-    private void reply(NodeRef client, Message.Request request, ReplyCode code, String body) {
+    private void reply(NodeRef client, AuctionMessage.Request request, ReplyCode code, String body) {
         context.links().send(client, Links.NODE_GROUP, code.reply(request.requestId(), body));
     }
 }

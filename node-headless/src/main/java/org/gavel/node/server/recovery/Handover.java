@@ -16,10 +16,11 @@ import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.RequestKind;
 
 /** Moves the copy of an event from each node to the one that continues it, piece by piece. */
 public final class Handover {
@@ -96,12 +97,12 @@ public final class Handover {
         return !context.restarts().isRunning() && !EpochGeneration.isHigher(epoch, replacedEpoch);
     }
 
-    public void onReply(Message.Reply reply) {
+    public void onReply(AuctionMessage.Reply reply) {
         calls.onReply(reply);
     }
 
     /** Answers a request, or refuses it with an {@link IllegalArgumentException}. */
-    public String answer(Message.Request request) {
+    public String answer(AuctionMessage.Request request) {
         Question question = ReplyJson.read(request.argument(), Question.class);
         if (question.offset == 0) {
             if (!context.restarts().isRunning()) {

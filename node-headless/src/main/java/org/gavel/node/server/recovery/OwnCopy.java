@@ -21,6 +21,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.membership.Membership;
 import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Json;
@@ -153,7 +154,7 @@ public final class OwnCopy {
         return logs().anyMatch(this::isBehind) ? CopyStatus.State.NOT_STORING : CopyStatus.State.CURRENT;
     }
 
-    public void onCensus(NodeRef client, Message.Request request) {
+    public void onCensus(NodeRef client, AuctionMessage.Request request) {
         NodeRef self = context.links().current(context.self());
         long nowMs = context.host().nowMs();
         CopyStatus status = new CopyStatus(

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.gavel.node.server.context.StoredAuctions;
 import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.context.PersistentState;
-import org.gavel.protocol.context.StoredAuctions;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.StoreContents;
@@ -59,7 +59,7 @@ public final class StoredEvent {
             }
         }
         StoredAuctions served = new StoredAuctions(contents.store());
-        if (PersistentState.isReadable(contents.store())) {
+        if (StoredAuctions.isReadable(contents.store())) {
             served.load().forEach(auction -> servedTimesMs.put(auction.number(), served.timeMs(auction)));
         }
     }
@@ -78,7 +78,7 @@ public final class StoredEvent {
         return isRingWhole()
                 && damagedSales().isEmpty()
                 && contents.isWhole(FileStore.FACTS)
-                && PersistentState.isReadable(contents.store())
+                && StoredAuctions.isReadable(contents.store())
                 && new PersistentState(contents.store()).ring().isPresent()
                 && running()
                         .allMatch(entry ->

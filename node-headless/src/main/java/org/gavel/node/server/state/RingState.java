@@ -333,4 +333,9 @@ public final class RingState implements RingMachine {
             erasure = readErasure;
         };
     }
+
+    @Override
+    public String describeUse() {
+        return "run auctions";
+    }
 }

@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TracedCommit;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.ElectionCause;
@@ -144,16 +145,15 @@ public final class EarlierEvents {
     }
 
     private static TraceEvent.Entry entry(Matcher commit) {
-        return new TraceEvent.Entry(
-                Long.parseLong(commit.group("index")),
+        return new TracedCommit(
                 commit.group("bid") == null
                         ? null
-                        : new TraceEvent.Entry.Bid(
+                        : new TracedCommit.Bid(
                                 cents(commit.group("bid")),
                                 commit.group("result").equals("accepted")),
                 commit.group("name") == null
                         ? null
-                        : new TraceEvent.Entry.HighBid(commit.group("name"), cents(commit.group("price"))));
+                        : new TracedCommit.HighBid(commit.group("name"), cents(commit.group("price")))).at(Long.parseLong(commit.group("index")));
     }
 
     private static long cents(String amount) {

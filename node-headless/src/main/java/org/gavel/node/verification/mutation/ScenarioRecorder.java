@@ -16,10 +16,12 @@ import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.AuctionTraceKind;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.RecordingLines;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.wire.Worded;
 
 /** Records a scenario, as a list of steps to read and as a recording for the desktop app's replay. */
 final class ScenarioRecorder {
@@ -118,10 +120,10 @@ final class ScenarioRecorder {
     /** Records that a bid which this auctioneer accepted is lost, because the new leader does not have it. */
     void lost(SimulatedNode leader, SimulatedNode auctioneer, long epoch, long index, String sentence) {
         marking = new LostBid(auctioneer.uid().toString(), epoch, index)::mark;
-        trace(leader, TraceKind.BID_LOST, epoch, index, sentence);
+        trace(leader, AuctionTraceKind.BID_LOST, epoch, index, sentence);
     }
 
-    private void trace(SimulatedNode node, TraceKind kind, long epoch, long index, String sentence) {
+    private void trace(SimulatedNode node, Worded kind, long epoch, long index, String sentence) {
         if (!recorded) {
             return;
         }

@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.node.server.auction.AuctionGroup;
-import org.gavel.protocol.context.NodeSettings;
+import org.gavel.node.server.context.NodeSettings;
 import org.gavel.protocol.context.PersistentState;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.simulation.DiskImage;

@@ -2,8 +2,8 @@ package org.gavel.node.verification.simulation;
 
 import java.util.List;
 import org.gavel.node.catalogue.ItemCatalogue;
+import org.gavel.node.server.context.NodeSettings;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.context.NodeSettings;
 
 /**
  * What a simulated world is made of.

@@ -28,6 +28,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.Watchers;
 import org.gavel.protocol.trace.TraceEvent;
@@ -124,7 +125,7 @@ class ExplainCommandTest {
 
         private void onMessage(PeerId from, Address address, long group, Message message) {
             NodeRef sender = new NodeRef(from.uid(), from.incarnation(), address, "", ProcessIdentity.UNKNOWN);
-            if (message instanceof Message.Lookup) {
+            if (message instanceof AuctionMessage.Lookup) {
                 links.broadcast(Links.NODE_GROUP, new Message.Hello(self, ViewId.NONE, 0));
             } else if (message instanceof Message.Subscribe subscribe) {
                 watchers.subscribe(sender, subscribe);

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.node.server.ServerNode;
-import org.gavel.protocol.context.NodeSettings;
+import org.gavel.node.server.context.NodeSettings;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.Fsync;
 import org.gavel.protocol.host.udp.BindAddress;

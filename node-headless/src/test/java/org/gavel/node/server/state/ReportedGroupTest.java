@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.ring.Duty;
+import org.gavel.protocol.monitor.Duty;
 import org.junit.jupiter.api.Test;
 
 /** Whom the ring names for an auction once its active has reported whom it counts: never more than one active and three followers. */

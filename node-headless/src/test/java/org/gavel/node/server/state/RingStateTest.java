@@ -19,7 +19,7 @@ import org.gavel.node.server.state.items.ItemStatus;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.membership.ViewPayload;
-import org.gavel.protocol.ring.Duty;
+import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.LogEntry;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.RecordingLines;
+import org.gavel.protocol.monitor.TracedCommit;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceEvent.Entry;
 import org.gavel.protocol.wire.ElectionCause;
@@ -29,9 +30,9 @@ class EarlierEventsTest {
     @Test
     void shouldReadTheBidAndThePriceOfACommit() throws MalformedException {
         assertThat(replayed("committed", "committed entry 9 (bid of 50.00 rejected); kim is winning at 55.00"))
-                .isEqualTo(new Entry(9, new Entry.Bid(5_000, false), new Entry.HighBid("kim", 5_500)));
+                .isEqualTo(new TracedCommit(new TracedCommit.Bid(5_000, false), new TracedCommit.HighBid("kim", 5_500)).at(9));
         assertThat(replayed("committed", "committed entry 9; kim leads with 55.00"))
-                .isEqualTo(new Entry(9, null, new Entry.HighBid("kim", 5_500)));
+                .isEqualTo(new TracedCommit(null, new TracedCommit.HighBid("kim", 5_500)).at(9));
         assertThat(replayed("committed", "learns that entry 9 is committed")).isNull();
     }
 

@@ -17,11 +17,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.gavel.protocol.wire.MessageType;
+import org.gavel.protocol.wire.WireType;
+import org.gavel.protocol.wire.WireTypes;
 
 /** Changes bytes, frames and JSON, from a seed. */
 final class Mutator {
     private static final int FRAME_PREFIX_BYTES = 13;
-    private static final Set<MessageType> OF_NUMBERS = EnumSet.of(MessageType.APPEND, MessageType.HELD, MessageType.SUBMIT, MessageType.DELIVERED, MessageType.HEARTBEAT,
+    private static final Set<WireType> OF_NUMBERS = Set.of(MessageType.APPEND, MessageType.HELD, MessageType.SUBMIT, MessageType.DELIVERED, MessageType.HEARTBEAT,
         MessageType.TOOK_OVER, MessageType.STATUS, MessageType.TRACES);
     private static final byte[] SIGNS = "{}[]\",:-0123456789eE.ntf\\u".getBytes(StandardCharsets.US_ASCII);
     private static final String[] TEXTS = {"", "\u0000", "x".repeat(400), "{}", "[[[[", "null", "\ud800", "lamp-1", "-1", "127.0.0.1:99999", "0000000000000000", "ffffffffffffffff"};
@@ -65,7 +67,7 @@ final class Mutator {
         }
         ByteBuffer bytes = ByteBuffer.wrap(frame);
         switch (random.nextInt(5)) {
-            case 0 -> frame[0] = (byte) MessageType.values()[random.nextInt(MessageType.values().length)].code();
+            case 0 -> frame[0] = (byte) WireTypes.all().get(random.nextInt(WireTypes.all().size())).code();
             case 1 -> bytes.putLong(1, groups[random.nextInt(groups.length)]);
             case 2 -> bytes.putInt(9, random.nextBoolean() ? random.nextInt() : bytes.getInt(9) + random.nextInt(9) - 4);
             case 3 -> {
@@ -89,7 +91,7 @@ final class Mutator {
         if (length < 2 || length > frame.length - FRAME_PREFIX_BYTES) {
             return frame;
         }
-        if (OF_NUMBERS.contains(MessageType.ofCode(frame[0]))) {
+        if (OF_NUMBERS.contains(WireTypes.ofCode(frame[0]))) {
             return numbers(frame, length / Long.BYTES);
         }
         JsonElement root = JsonParser.parseString(new String(frame, FRAME_PREFIX_BYTES, length, StandardCharsets.UTF_8));

@@ -16,12 +16,16 @@ import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.AuctionMessageType;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.DatagramHeader;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
 import org.gavel.protocol.wire.MessageType;
+import org.gavel.protocol.wire.WireType;
+import org.gavel.protocol.wire.WireTypes;
 
 /** What falls on a cluster. */
 final class Rain {
@@ -36,8 +40,8 @@ final class Rain {
     }
 
     /** What anybody may say. Bids of strangers are bids. */
-    private static final Set<MessageType> WORDS_OF_GUESTS = EnumSet.of(MessageType.HELLO, MessageType.LOOKUP, MessageType.PROBE, MessageType.SUBSCRIBE, MessageType.REQUEST,
-        MessageType.ATTACH, MessageType.SUBMIT, MessageType.DELIVERED_UP_TO);
+    private static final List<WireType> WORDS_OF_GUESTS = List.of(MessageType.HELLO, AuctionMessageType.LOOKUP, MessageType.PROBE, MessageType.SUBSCRIBE, AuctionMessageType.REQUEST,
+        AuctionMessageType.ATTACH, MessageType.SUBMIT, MessageType.DELIVERED_UP_TO);
     /** Asked of the operator's word, which is obeyed. */
     private static final List<String> WORDS_OF_OPERATORS = List.of("start", "forget", "release");
     private static final int STRANGERS = 40;
@@ -229,7 +233,7 @@ final class Rain {
     }
 
     private byte[] frame() {
-        MessageType type = anyWord();
+        WireType type = anyWord();
         List<byte[]> real = traffic.frames.get(type);
         byte[] frame = real.get(random.nextInt(real.size()));
         frame = switch (random.nextInt(8)) {
@@ -240,9 +244,9 @@ final class Rain {
         return source == Source.GUESTS ? asGuest(frame) : frame.length > 0 && frame[0] == MessageType.FAULT.code() ? NOTHING : frame;
     }
 
-    private MessageType anyWord() {
-        Object[] words = source == Source.GUESTS && random.nextInt(4) > 0 ? WORDS_OF_GUESTS.toArray() : MessageType.values();
-        return (MessageType) words[random.nextInt(words.length)];
+    private WireType anyWord() {
+        Object[] words = source == Source.GUESTS && random.nextInt(4) > 0 ? WORDS_OF_GUESTS.toArray() : WireTypes.all().toArray();
+        return (WireType) words[random.nextInt(words.length)];
     }
 
     /** Under a stranger's name; nothing if it can be read and is no word of guests. */
@@ -250,8 +254,8 @@ final class Rain {
         byte[] named = new String(frame, StandardCharsets.ISO_8859_1).replace("b1dd", "bad0").getBytes(StandardCharsets.ISO_8859_1);
         try {
             Message message = codec.decode(named, 0, named.length).message();
-            boolean operator = message instanceof Message.Request request && WORDS_OF_OPERATORS.contains(request.kind());
-            return operator || !WORDS_OF_GUESTS.contains(message.type()) ? NOTHING : named;
+            boolean operator = message instanceof AuctionMessage.Request request && WORDS_OF_OPERATORS.contains(request.kind());
+            return operator || !WORDS_OF_GUESTS.contains(message.wireType()) ? NOTHING : named;
         } catch (MalformedException e) {
             return named;
         }

@@ -17,6 +17,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Compression;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.DatagramHeader;
@@ -26,6 +27,8 @@ import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
 import org.gavel.protocol.wire.MessageType;
+import org.gavel.protocol.wire.WireType;
+import org.gavel.protocol.wire.WireTypes;
 
 /** Message frames of real traffic, by type: what a cluster says to itself in an auction with loss, crashes of every role, take-overs and restarts. */
 final class Traffic {
@@ -33,8 +36,8 @@ final class Traffic {
     private static final int FRAMES_MAX = 64;
     private static final int BIDS = 60;
 
-    final Map<MessageType, List<byte[]>> frames = new EnumMap<>(MessageType.class);
-    private final Map<MessageType, Integer> met = new EnumMap<>(MessageType.class);
+    final Map<WireType, List<byte[]>> frames = new LinkedHashMap<>();
+    private final Map<WireType, Integer> met = new LinkedHashMap<>();
 
     private final Map<String, byte[]> unfinished = new LinkedHashMap<>();
 
@@ -120,14 +123,14 @@ final class Traffic {
         MessageCodec codec = new MessageCodec();
         for (Message message : List.of(new Message.Refused("version", "no"), new Message.ProbeReply(7, node.peer()), new Message.Verdict(node, FailureCause.UNACKNOWLEDGED, false, List.of()),
             new Message.Goodbye(node.peer()), new Message.Forgotten(node), new Message.Promise(2, 7, 1, 5, 5, 0, 0, entry), new Message.PromiseRefused(2, 3, entry), new Message.Fetch(2, 4),
-            new Message.Doubtful(2, 7), new Message.Recover(1_000_000_002), new Message.Promise(2, 7, 1, 5, 5, 0, 0, true, true, 1, 1, node.uid(), entry),
+            new Message.Doubtful(2, 7), new AuctionMessage.Recover(1_000_000_002), new Message.Promise(2, 7, 1, 5, 5, 0, 0, true, true, 1, 1, node.uid(), entry),
                 new Message.LossQuery(7), new Message.LossReply(7, true),
             new Message.PreVote(7, view, 1, 7), new Message.PreVoteReply(7, true, 0, 7),
             new Message.Fetched(2, 4, true, entry), new Message.Fenced(1, 2), new Message.ElectionStale(view, 2), new Message.Mismatch(2, 4, 5), new Message.PromiseRefused(1, 2, entry),
-            new Message.CopyReport("lamp-1", "{}", 7_000, "mika", 1, 60_000, ""), new Message.KeptDown(node, 60_000), new Message.ResendFrom(7, 1), new Message.Answer(7, 1, 5, "{\"type\":\"leave\",\"result\":\"accepted\"}"),
+            new AuctionMessage.CopyReport("lamp-1", "{}", 7_000, "mika", 1, 60_000, ""), new Message.KeptDown(node, 60_000), new Message.ResendFrom(7, 1), new Message.Answer(7, 1, 5, "{\"type\":\"leave\",\"result\":\"accepted\"}"),
             new Message.Notice("paused", "paused: 1 of 3 followers"), new Message.Over(view, "goes on without you"), new Message.Subscribe(10_000, true), new Message.Status(1, 5, 0, Compression.compress("{}")), new Message.Traces(0, 0, Compression.compress("[]")),
             new Message.TookOver(3, Compression.compress("{}", "")),
-            new Message.CrowdReply(7, Compression.compress("{}")), new Message.Recall(500), new Message.Recalled(500, 400, 0, Compression.compress("[]")), new Message.WordWanted(7, "signed, please", entry), new Message.Word(7, 64, entry),
+            new AuctionMessage.CrowdReply(7, Compression.compress("{}")), new Message.Recall(500), new Message.Recalled(500, 400, 0, Compression.compress("[]")), new Message.WordWanted(7, "signed, please", entry), new Message.Word(7, 64, entry),
             new Message.FaultSurvey(7), new Message.FaultSurveyReply(7, node, true, List.of(InjectedFault.HEAL), List.of(node.address())),
             new Message.ProcessCheck(7, false, 1, 0, node.address(), 1),
             new Message.PathCheck(false), new Message.Relay(node.address(), entry), new Message.Relayed(node.address(), "", entry),
@@ -136,7 +139,7 @@ final class Traffic {
                 keep(codec.encode(group, message));
             }
         }
-        for (MessageType type : MessageType.values()) {
+        for (WireType type : WireTypes.all()) {
             if (!frames.containsKey(type)) {
                 throw new AssertionError("no sample of " + type + ": let the run meet it, or make one");
             }
@@ -144,7 +147,7 @@ final class Traffic {
     }
 
     private void keep(byte[] frame) {
-        MessageType type = MessageType.ofCode(frame[0]);
+        WireType type = WireTypes.ofCode(frame[0]);
         if (type == MessageType.MULTICAST) {
             int json = ByteBuffer.wrap(frame).getInt(9);
             keep(Arrays.copyOfRange(frame, 13 + json, frame.length));

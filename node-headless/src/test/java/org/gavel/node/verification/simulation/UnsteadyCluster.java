@@ -157,7 +157,7 @@ final class UnsteadyCluster {
 
     private void remember(TraceEvent event) {
         if (!event.protocol().equals("auction") && !event.protocol().equals("multicast")) {
-            remember(world.nameOf(event.node()) + " (" + event.groupName() + ") " + event.sentence());
+            remember(world.nameOf(event.node()) + " (" + event.groupName("auction") + ") " + event.sentence());
         }
     }
 

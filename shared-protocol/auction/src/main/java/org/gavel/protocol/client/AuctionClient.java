@@ -45,10 +45,11 @@ import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.seal.Operators;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.RequestKind;
 
 /**
  * The one client of the auction house, used by terminal, window, benchmark and tests. Every call returns a future; any number may be
@@ -430,29 +431,36 @@ public final class AuctionClient {
         public void onMessage(PeerId from, Address address, long group, Message message) {
             calls.onHeard();
             switch (message.type()) {
-                case LOOKUP_REPLY -> onLookupReply((Message.LookupReply) message);
-                case REPLY -> {
-                    calls.onReply(from, (Message.Reply) message);
-                    erasures.onReply(from, (Message.Reply) message);
-                    polls.onReply(from, (Message.Reply) message);
-                    direct.onReply((Message.Reply) message);
-                    censuses.onReply((Message.Reply) message);
-                }
-                case CROWD_REPLY -> calls.onCrowdReply(from, (Message.CrowdReply) message);
+                case APPLICATION -> onAuctionMessage(from, group, (AuctionMessage) message);
                 case FAULT_REPLY -> faults.onReply((Message.FaultReply) message);
                 case REFUSED -> {
                     censuses.onOtherVersion(address);
                     calls.onRefused((Message.Refused) message);
                 }
                 case PROBE -> answerProbe(from, address, group, (Message.Probe) message);
-                case ATTACHED -> onAttached(from, group, (Message.Attached) message);
-                case DETACHED -> onDetached(from, (Message.Detached) message);
                 case DELIVERED, ANSWER, RESEND_FROM, HEARTBEAT, NOTICE, GOODBYE -> onStream(from, group, message);
                 default -> { }
             }
         }
 
-        private void onLookupReply(Message.LookupReply reply) {
+        private void onAuctionMessage(PeerId from, long group, AuctionMessage message) {
+            switch (message.wireType()) {
+                case LOOKUP_REPLY -> onLookupReply((AuctionMessage.LookupReply) message);
+                case REPLY -> {
+                    calls.onReply(from, (AuctionMessage.Reply) message);
+                    erasures.onReply(from, (AuctionMessage.Reply) message);
+                    polls.onReply(from, (AuctionMessage.Reply) message);
+                    direct.onReply((AuctionMessage.Reply) message);
+                    censuses.onReply((AuctionMessage.Reply) message);
+                }
+                case CROWD_REPLY -> calls.onCrowdReply(from, (AuctionMessage.CrowdReply) message);
+                case ATTACHED -> onAttached(from, group, (AuctionMessage.Attached) message);
+                case DETACHED -> onDetached(from, (AuctionMessage.Detached) message);
+                default -> { }
+            }
+        }
+
+        private void onLookupReply(AuctionMessage.LookupReply reply) {
             calls.onCluster(reply);
             AuctionSession session = reply.auctionId() == null ? null : sessions.get(reply.auctionId());
             if (session != null) {
@@ -466,14 +474,14 @@ public final class AuctionClient {
             }
         }
 
-        private void onAttached(PeerId from, long group, Message.Attached attached) {
+        private void onAttached(PeerId from, long group, AuctionMessage.Attached attached) {
             AuctionSession session = sessions.get(attached.auctionId());
             if (session != null) {
                 session.onAttached(from, group, attached);
             }
         }
 
-        private void onDetached(PeerId from, Message.Detached detached) {
+        private void onDetached(PeerId from, AuctionMessage.Detached detached) {
             AuctionSession session = sessions.get(detached.auctionId());
             if (session != null) {
                 session.onDetached(from, detached);
@@ -509,7 +517,7 @@ public final class AuctionClient {
         @Override
         public void onUndelivered(NodeRef peer, long group, Message message) {
             AuctionSession session = sessionsByGroup.get(group);
-            if (session != null && (message instanceof Message.Submit || message instanceof Message.Attach)) {
+            if (session != null && (message instanceof Message.Submit || message instanceof AuctionMessage.Attach)) {
                 session.attachment().onSuspicion(peer.peer(), "closed the connection");
             }
             if (message instanceof Message.Fault fault) {

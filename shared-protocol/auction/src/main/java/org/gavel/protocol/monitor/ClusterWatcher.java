@@ -18,6 +18,7 @@ import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Compression;
@@ -169,7 +170,7 @@ public final class ClusterWatcher {
             return;
         }
         // The number stays the same until a node is found, because a seed forwards only repeated lookups.
-        Message lookup = new Message.Lookup(nodes.isEmpty() ? lookups : ++lookups, null);
+        Message lookup = new AuctionMessage.Lookup(nodes.isEmpty() ? lookups : ++lookups, null);
         boolean hasAnswerer = answerer != null && nodes.containsKey(answerer.peer());
         if (routine || !hasAnswerer || !lookupAnswered) {
             broadcastMs = host.nowMs();
@@ -283,7 +284,7 @@ public final class ClusterWatcher {
         }
     }
 
-    private void onLookupReply(Message.LookupReply reply) {
+    private void onLookupReply(AuctionMessage.LookupReply reply) {
         answerer = reply.answerer();
         lookupAnswered = true;
         reply.servers().forEach(this::found);
@@ -368,8 +369,10 @@ public final class ClusterWatcher {
             if (watched != null) {
                 watched.heardMs = host.nowMs();
             }
+            if (message instanceof AuctionMessage.LookupReply reply) {
+                onLookupReply(reply);
+            }
             switch (message.type()) {
-                case LOOKUP_REPLY -> onLookupReply((Message.LookupReply) message);
                 case ANNOUNCE -> found(((Message.Announce) message).inm());
                 case HELLO -> found(((Message.Hello) message).node());
                 case STATUS, TRACES, RECALLED, REFUSED -> read(from, message);

@@ -51,7 +51,7 @@ public final class RecordingLines {
 
     /** Returns true if the event reports the loss of an accepted bid, or a message that carried that bid. */
     public static boolean isOfLostBid(TraceEvent event) {
-        return event.is(TraceKind.BID_LOST) || event.kind().contains(DOOMED_MARK);
+        return event.is(AuctionTraceKind.BID_LOST) || event.kind().contains(DOOMED_MARK);
     }
 
     /** Marks an event kind as belonging to a message that carried a lost bid. */

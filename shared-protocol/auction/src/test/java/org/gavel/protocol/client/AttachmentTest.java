@@ -9,6 +9,7 @@ import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -79,7 +80,7 @@ class AttachmentTest {
         network.run(200);
         assertThat(mika.get(mika.bid(3_000)).accepted()).isTrue();
         assertThat(deposed.got)
-                .filteredOn(Message.Attach.class::isInstance)
+                .filteredOn(AuctionMessage.Attach.class::isInstance)
                 .as("asked once")
                 .hasSize(1);
         assertThat(deposed.got)
@@ -96,10 +97,10 @@ class AttachmentTest {
         mika.get(mika.bid(2_000));
         NodeRef client = first.participants.values().iterator().next();
         inHouse(() ->
-                first.links.send(client, FakeHouse.GROUP, new Message.Attached(FakeHouse.AUCTION, first.ref, 1, "")));
+                first.links.send(client, FakeHouse.GROUP, new AuctionMessage.Attached(FakeHouse.AUCTION, first.ref, 1, "")));
         network.run(2_000);
         assertThat(first.got)
-                .filteredOn(Message.Attach.class::isInstance)
+                .filteredOn(AuctionMessage.Attach.class::isInstance)
                 .as("asked once")
                 .hasSize(1);
         assertThat(mika.notices).isEmpty();
@@ -125,7 +126,7 @@ class AttachmentTest {
         inHouse(() -> first.participants
                 .values()
                 .forEach(p -> first.links.send(
-                        p, FakeHouse.GROUP, new Message.Detached(FakeHouse.AUCTION, "not-active", ""))));
+                        p, FakeHouse.GROUP, new AuctionMessage.Detached(FakeHouse.AUCTION, "not-active", ""))));
         network.run(3_000);
         long before = lookups(first);
         network.run(10_000);
@@ -158,7 +159,7 @@ class AttachmentTest {
     }
 
     private static long lookups(FakeHouse.Node node) {
-        return node.got.stream().filter(m -> m instanceof Message.Lookup).count();
+        return node.got.stream().filter(m -> m instanceof AuctionMessage.Lookup).count();
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.stream.LongStream;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -94,8 +95,8 @@ class AuctionClientTest {
         });
         network.run(50);
         assertThat(mika.numbers()).containsExactly(0L, 1L, 2L, 3L);
-        assertThat(first.got).filteredOn(m -> m instanceof Message.Attach).last()
-                .satisfies(m -> assertThat(((Message.Attach) m).fromIndex()).isEqualTo(2));
+        assertThat(first.got).filteredOn(m -> m instanceof AuctionMessage.Attach).last()
+                .satisfies(m -> assertThat(((AuctionMessage.Attach) m).fromIndex()).isEqualTo(2));
     }
 
     @Test
@@ -245,7 +246,7 @@ class AuctionClientTest {
         assertThat(mika.numbers()).as("the join and both bids are in it").containsExactly(3L);
         assertThat(mika.get(mika.bid(4_000)).seq()).isEqualTo(4);
         assertThat(mika.types()).containsExactly("snapshot", "bid");
-        assertThat(first.got).filteredOn(Message.Attach.class::isInstance).as("for the bids, and for whom it is told to").hasSize(2);
+        assertThat(first.got).filteredOn(AuctionMessage.Attach.class::isInstance).as("for the bids, and for whom it is told to").hasSize(2);
     }
 
     @Test

@@ -19,6 +19,7 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 
@@ -154,16 +155,23 @@ final class FakeHouse {
             NodeRef client = new NodeRef(from.uid(), from.incarnation(), address, "", ProcessIdentity.UNKNOWN);
             got.add(message);
             switch (message.type()) {
-                case LOOKUP -> onLookup(client, (Message.Lookup) message);
-                case REQUEST -> onRequest(client, (Message.Request) message);
-                case ATTACH -> onAttach(client, (Message.Attach) message);
+                case APPLICATION -> onAuctionMessage(client, (AuctionMessage) message);
                 case SUBMIT -> onSubmit(client, (Message.Submit) message);
                 case FAULT -> links.send(client, 0, new Message.FaultReply(((Message.Fault) message).requestId(), replyCode.equals("ok"), replyBody));
                 default -> { }
             }
         }
 
-        private void onLookup(NodeRef client, Message.Lookup lookup) {
+        private void onAuctionMessage(NodeRef client, AuctionMessage message) {
+            switch (message.wireType()) {
+                case LOOKUP -> onLookup(client, (AuctionMessage.Lookup) message);
+                case REQUEST -> onRequest(client, (AuctionMessage.Request) message);
+                case ATTACH -> onAttach(client, (AuctionMessage.Attach) message);
+                default -> { }
+            }
+        }
+
+        private void onLookup(NodeRef client, AuctionMessage.Lookup lookup) {
             if (lookup.auctionId() != null && leads && AUCTION.equals(lookup.auctionId())) {
                 links.sendUnreliable(client, 0, lookupReply(lookup.requestId(), AUCTION, this, manager ? ref : null));
             } else if (manager) {
@@ -171,34 +179,34 @@ final class FakeHouse {
             }
         }
 
-        Message.LookupReply lookupReply(long requestId, String auctionId, Node named, NodeRef inm) {
+        AuctionMessage.LookupReply lookupReply(long requestId, String auctionId, Node named, NodeRef inm) {
             boolean known = AUCTION.equals(auctionId);
-            return new Message.LookupReply(requestId, new ViewId(group - 3, 1, 1), ref, inm, List.of(ref), auctionId,
+            return new AuctionMessage.LookupReply(requestId, new ViewId(group - 3, 1, 1), ref, inm, List.of(ref), auctionId,
                     auctionId == null ? null : known ? auctionState : "unknown", known ? group : 0,
                     known && named != null ? named.ref : null, null);
         }
 
-        private void onRequest(NodeRef client, Message.Request request) {
+        private void onRequest(NodeRef client, AuctionMessage.Request request) {
             if (repliesToRequests) {
-                links.send(client, Links.NODE_GROUP, new Message.Reply(request.requestId(), replyCode, replyBody));
+                links.send(client, Links.NODE_GROUP, new AuctionMessage.Reply(request.requestId(), replyCode, replyBody));
             }
         }
 
-        private void onAttach(NodeRef client, Message.Attach attach) {
+        private void onAttach(NodeRef client, AuctionMessage.Attach attach) {
             if (refusal != null) {
-                links.send(client, group, new Message.Detached(AUCTION, "refused", refusal));
+                links.send(client, group, new AuctionMessage.Detached(AUCTION, "refused", refusal));
                 return;
             }
             if (!leads) {
                 boolean finished = auctionState.equals("finished");
-                links.send(client, group, new Message.Detached(AUCTION, finished ? "finished" : "not-active", finished ? outcomes.get(outcomes.size() - 1) : ""));
+                links.send(client, group, new AuctionMessage.Detached(AUCTION, finished ? "finished" : "not-active", finished ? outcomes.get(outcomes.size() - 1) : ""));
                 return;
             }
             int known = log.size() - unaware;
             boolean goesOn = attach.fromIndex() >= firstKept && attach.fromIndex() <= known + 1;
             long next = goesOn ? attach.fromIndex() : known + 1L;
             participants.put(client.peer(), client);
-            links.send(client, group, new Message.Attached(AUCTION, ref, next, goesOn ? "" : snapshot.get()));
+            links.send(client, group, new AuctionMessage.Attached(AUCTION, ref, next, goesOn ? "" : snapshot.get()));
             if (next <= known) {
                 links.send(client, group, delivered(next, known));
             }
@@ -209,7 +217,7 @@ final class FakeHouse {
             Uid session = new Uid(submit.session());
             long last = lastSequence.getOrDefault(session, 0L);
             if (!leads) {
-                links.send(client, group, new Message.Detached(AUCTION, "not-active", ""));
+                links.send(client, group, new AuctionMessage.Detached(AUCTION, "not-active", ""));
             } else if (lacksTheFirst) {
                 submits++;
                 links.send(client, group, new Message.ResendFrom(submit.session(), submit.lowestUnanswered()));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -28,13 +29,13 @@ class FormerActiveTest {
         assertThat(mika.get(mika.bid(3_000)).accepted()).isTrue();
         assertThat(mika.notices).isEmpty();
         assertThat(former.got).as("is given no bid").noneMatch(Message.Submit.class::isInstance);
-        assertThat(present.got).filteredOn(Message.Attach.class::isInstance).as("asked once").hasSize(1);
+        assertThat(present.got).filteredOn(AuctionMessage.Attach.class::isInstance).as("asked once").hasSize(1);
     }
 
     /** @param next where the client stood when it asked */
     private void answerLate(long next) {
         NodeRef client = present.participants.values().iterator().next();
-        former.host.execute(() -> former.links.send(client, FakeHouse.GROUP, new Message.Attached(FakeHouse.AUCTION, former.ref, next, "")));
+        former.host.execute(() -> former.links.send(client, FakeHouse.GROUP, new AuctionMessage.Attached(FakeHouse.AUCTION, former.ref, next, "")));
         network.run(1_000);
     }
 }

@@ -18,6 +18,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.LinkListener;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -46,9 +47,9 @@ class RecoveryTrafficTest implements LinkListener {
         network.run(5_000);
 
         // Each lookup arrives twice, by broadcast and directly.
-        assertThat(received(Message.Lookup.class)).hasSizeLessThanOrEqualTo(2 * 21);
-        assertThat(received(Message.Lookup.class).stream()
-                        .map(Message.Lookup::auctionId)
+        assertThat(received(AuctionMessage.Lookup.class)).hasSizeLessThanOrEqualTo(2 * 21);
+        assertThat(received(AuctionMessage.Lookup.class).stream()
+                        .map(AuctionMessage.Lookup::auctionId)
                         .distinct())
                 .hasSize(SALES);
     }
@@ -59,7 +60,7 @@ class RecoveryTrafficTest implements LinkListener {
         watch(SALES);
         network.run(60_000);
 
-        assertThat(received(Message.Attach.class)).hasSize(SALES);
+        assertThat(received(AuctionMessage.Attach.class)).hasSize(SALES);
         assertThat(web.events).hasSize(SALES);
     }
 
@@ -69,7 +70,7 @@ class RecoveryTrafficTest implements LinkListener {
         watch(1);
         network.run(30_000);
 
-        assertThat(received(Message.Attach.class)).hasSize(6);
+        assertThat(received(AuctionMessage.Attach.class)).hasSize(6);
     }
 
     @Test
@@ -85,8 +86,8 @@ class RecoveryTrafficTest implements LinkListener {
         host.start(links);
         web.get(web.call(AuctionClient::ledger));
 
-        assertThat(received(Message.Request.class))
-                .extracting(Message.Request::kind)
+        assertThat(received(AuctionMessage.Request.class))
+                .extracting(AuctionMessage.Request::kind)
                 .containsExactly("ledger", "status", "replica");
     }
 
@@ -103,12 +104,12 @@ class RecoveryTrafficTest implements LinkListener {
     public void onMessage(PeerId from, Address address, long group, Message message) {
         NodeRef client = new NodeRef(from.uid(), from.incarnation(), address, "", ProcessIdentity.UNKNOWN);
         received.add(message);
-        if (message instanceof Message.Lookup lookup) {
+        if (message instanceof AuctionMessage.Lookup lookup) {
             String sale = lookup.auctionId();
             links.sendUnreliable(
                     client,
                     group,
-                    new Message.LookupReply(
+                    new AuctionMessage.LookupReply(
                             lookup.requestId(),
                             new ViewId(1, 1, 1),
                             node,
@@ -119,17 +120,17 @@ class RecoveryTrafficTest implements LinkListener {
                             sale == null ? 0 : Long.parseLong(sale.split("-")[1]),
                             auctioneer,
                             null));
-        } else if (message instanceof Message.Attach attach) {
+        } else if (message instanceof AuctionMessage.Attach attach) {
             busyUntilMs = Math.max(busyUntilMs, host.nowMs()) + snapshotMs;
             host.schedule(busyUntilMs - host.nowMs(), () -> {
-                links.send(client, group, new Message.Attached(attach.auctionId(), node, 1, "{\"state\":\"running\"}"));
+                links.send(client, group, new AuctionMessage.Attached(attach.auctionId(), node, 1, "{\"state\":\"running\"}"));
                 beat(client, group);
             });
-        } else if (message instanceof Message.Request request && !request.kind().equals("replica")) {
+        } else if (message instanceof AuctionMessage.Request request && !request.kind().equals("replica")) {
             links.send(
                     client,
                     group,
-                    new Message.Reply(
+                    new AuctionMessage.Reply(
                             request.requestId(),
                             "ok",
                             new Gson().toJson(request.kind().equals("status") ? status() : pageOfPausedSales())));

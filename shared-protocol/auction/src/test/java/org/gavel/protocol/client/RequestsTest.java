@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -58,13 +59,13 @@ class RequestsTest {
         TestClient client = new TestClient(network, "mika");
         var answer = client.call(c -> c.start(StartRequest.of("lamp", 60_000)));
         network.run(500);
-        assertThat(old.got).filteredOn(m -> m instanceof Message.Request).hasSize(1);
+        assertThat(old.got).filteredOn(m -> m instanceof AuctionMessage.Request).hasSize(1);
         old.host.crash();
         FakeHouse.Node next = house.node("birch").manages();
         next.replyBody = "{\"auctionId\":\"lamp-3\",\"group\":4,\"active\":\"10.0.0.1:4711\",\"activeUid\":\"00000000000000a1\"}";
         assertThat(client.get(answer)).isEqualTo(new StartResult("lamp-3", 4, "10.0.0.1:4711", "00000000000000a1"));
-        Message.Request first = (Message.Request) requests(old).get(0);
-        assertThat(requests(next)).isNotEmpty().allSatisfy(m -> assertThat(((Message.Request) m).requestId()).isEqualTo(first.requestId()));
+        AuctionMessage.Request first = (AuctionMessage.Request) requests(old).get(0);
+        assertThat(requests(next)).isNotEmpty().allSatisfy(m -> assertThat(((AuctionMessage.Request) m).requestId()).isEqualTo(first.requestId()));
     }
 
     @Test
@@ -102,7 +103,7 @@ class RequestsTest {
         }
         node.got.clear();
         network.run(2_000);
-        assertThat(node.got).filteredOn(m -> m instanceof Message.Lookup).hasSizeBetween(10, 21);
+        assertThat(node.got).filteredOn(m -> m instanceof AuctionMessage.Lookup).hasSizeBetween(10, 21);
         assertThat(requests(node)).hasSizeGreaterThan(30 * 10);
     }
 
@@ -161,6 +162,6 @@ class RequestsTest {
     }
 
     private static List<Message> requests(FakeHouse.Node node) {
-        return node.got.stream().filter(m -> m instanceof Message.Request).toList();
+        return node.got.stream().filter(m -> m instanceof AuctionMessage.Request).toList();
     }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -98,12 +99,12 @@ class TwoHousesTest {
     }
 
     private static long requests(FakeHouse.Node node) {
-        return node.got.stream().filter(Message.Request.class::isInstance).count();
+        return node.got.stream().filter(AuctionMessage.Request.class::isInstance).count();
     }
 
     /** As a late answer does. */
     private void sayThatItLeads(FakeHouse.Node node) {
         node.host.execute(() -> node.links.sendUnreliable(mika.host.address(), PeerId.UNKNOWN, 0,
-                new Message.LookupReply(0, ViewId.NONE, node.ref, null, List.of(), FakeHouse.AUCTION, "running", 4_711, node.ref, null)));
+                new AuctionMessage.LookupReply(0, ViewId.NONE, node.ref, null, List.of(), FakeHouse.AUCTION, "running", 4_711, node.ref, null)));
     }
 }

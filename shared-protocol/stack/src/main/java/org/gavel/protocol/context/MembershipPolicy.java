@@ -1,18 +1,18 @@
 package org.gavel.protocol.context;
 
 /**
- * Lists the rules in which a lab and a hosted event differ (protocol.md section 8). {@link NodeSettings#policy} chooses
- * one. The parts that need state are {@code RingStaffing} on the manager, and {@code Staffing} on an auctioneer. The
+ * Lists the rules in which a lab and a hosted event differ (protocol.md section 8). {@link RingSettings} names
+ * one. The application has the parts that need state. The
  * package {@code replication} knows none of them.
  */
 public enum MembershipPolicy {
-    /** Nodes are plentiful. An auction gets four of them, and a silent one is evicted and replaced. */
+    /** Nodes are plentiful. A silent one is evicted and replaced. */
     LAB,
 
     /** Each computer is one node, which votes in every group until a person removes it. */
     EVENT;
 
-    /** Returns true if a member stays in its groups for as long as it is off, and may then have missed whole sales. */
+    /** Returns true if a member stays in its groups for as long as it is off, and may then have missed whole groups. */
     public boolean keepsSilentVoters() {
         return this == EVENT;
     }

@@ -11,19 +11,20 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.wire.Worded;
 
 /**
  * What all parts of one node share.
  *
  * @param partition the nodes on the other sides of an injected partition. No protocol may depend on it, only the accounts of groups.
  */
-public record NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, StoredDoubt doubt,
+public record NodeContext(RingSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, StoredDoubt doubt,
                           NodeRestarts restarts, Set<Uid> partition) {
 
-    public NodeContext(NodeSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, NodeControl control) {
+    public NodeContext(RingSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, RingControl control) {
         this(settings, self, host, links, detector, new StoredDoubt(host.store()), new NodeRestarts(host, control), new HashSet<>());
     }
-    public void trace(String protocol, TraceKind kind, long group, Uid subject, String sentence) {
+    public void trace(String protocol, Worded kind, long group, Uid subject, String sentence) {
         if (host.tracing()) {
             host.trace(new TraceEvent(host.wallClockMs(), self.uid(), protocol, kind.word(), group, subject, sentence));
         }

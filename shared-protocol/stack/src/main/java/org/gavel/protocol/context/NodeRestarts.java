@@ -13,7 +13,7 @@ import org.gavel.protocol.host.Store;
  * <p>It also does so if it has no manager, and a working one keeps turning it away with an older view
  * ({@code LostHistory}).
  *
- * <p>A manager or auctioneer steps down if a client or the directory shows that the lost history has used its epoch.
+ * <p>A leader steps down if a client or the directory shows that the lost history has used its epoch.
  *
  * <p>A follower that is asked for a pre-vote gives up a leader that has not acted as one for three heartbeats, because
  * that leader may have forgotten its epoch.
@@ -27,10 +27,10 @@ public final class NodeRestarts {
     }
 
     private final Host host;
-    private final NodeControl control;
+    private final RingControl control;
     private Phase phase = Phase.RUNNING;
 
-    public NodeRestarts(Host host, NodeControl control) {
+    public NodeRestarts(Host host, RingControl control) {
         this.host = host;
         this.control = control;
     }

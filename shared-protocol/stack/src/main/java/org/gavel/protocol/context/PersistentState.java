@@ -9,7 +9,7 @@ import org.gavel.protocol.link.Links;
 
 /**
  * What a node stores beside its logs so that it can resume after a restart: its incarnation and the ring that it
- * belongs to. {@link StoredAuctions} has the auctions that it serves. An in-memory store holds the same facts and loses
+ * belongs to. An in-memory store holds the same facts and loses
  * them when the process exits.
  */
 public final class PersistentState {
@@ -26,7 +26,7 @@ public final class PersistentState {
      */
     private static final int MAX_LISTED = 64;
 
-    static final String SEPARATOR = " ";
+    public static final String SEPARATOR = " ";
 
     /** Identifies a replica of a ring's log. */
     public record Ring(long foundation, long logId) {}
@@ -71,11 +71,6 @@ public final class PersistentState {
             store.fact(RING).ifPresent(PersistentState::parseRing);
             state.boundTo();
             state.left();
-            StoredAuctions served = new StoredAuctions(store);
-            for (StoredAuctions.Auction auction : served.load()) {
-                served.timeMs(auction);
-                served.timeEpoch(auction, 0);
-            }
             return true;
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             return false;
@@ -161,11 +156,11 @@ public final class PersistentState {
         return store.fact(key).map(text -> List.of(text.split(SEPARATOR))).orElse(List.of());
     }
 
-    static String hex(long value) {
+    public static String hex(long value) {
         return Long.toHexString(value);
     }
 
-    static long number(String hex) {
+    public static long number(String hex) {
         return Long.parseUnsignedLong(hex, 16);
     }
 }

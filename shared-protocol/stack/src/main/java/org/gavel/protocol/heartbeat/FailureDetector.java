@@ -39,7 +39,7 @@ public final class FailureDetector {
     private static final int PROBES_OF_DEAF_PEER = 3;
     private static final int PROBES_PER_PATIENCE_MIN = 4;
     private static final int PROBERS_AT_FULL_RATE = 16;
-    /** The members of an auction never wait for a turn. */
+    /** The members of a small group never wait for a turn. */
     private static final int POLLS_IN_FIRST_TURN = 5;
 
     private final NodeRef self;

@@ -101,12 +101,17 @@ public interface Host {
         return 0;
     }
 
+    /** Returns the operating-system process that this host runs in, if it is known. */
+    default ProcessIdentity process() {
+        return ProcessIdentity.UNKNOWN;
+    }
+
     /** The cluster is closed: what is damaged on its way does not arrive, and names belong to keys. */
     default boolean isSealed() {
         return false;
     }
 
-    /** Returns the code that guests need on their phones, or an empty string in an open cluster. */
+    /** Returns the cluster's {@link org.gavel.protocol.seal.JoinCode}, or an empty string in an open cluster. */
     default String joinCode() {
         return "";
     }

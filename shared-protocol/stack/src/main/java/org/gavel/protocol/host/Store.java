@@ -29,7 +29,7 @@ public interface Store {
     /** Puts a snapshot up to {@code index} in place of all entries up to it. */
     void storeSnapshot(long group, long index, byte[] snapshot, Runnable onStored);
 
-    /** Records a fact of this node outside any log, such as a refusal to open an auction; a null value removes it. */
+    /** Records a fact of this node outside any log, such as a refusal to open a group; a null value removes it. */
     void storeFact(String key, String value, Runnable onStored);
 
     Optional<String> fact(String key);
@@ -59,7 +59,7 @@ public interface Store {
     /** Sets a copy of a log aside, and keeps the log in use. The copy is durable before any later write to that log. */
     default void copyAside(long group) { }
 
-    /** Reads what is readable of the logs that were set aside. It blocks, so it is only for a node that takes no bids. */
+    /** Reads what is readable of the logs that were set aside. It blocks, so it is only for a node that takes no commands. */
     default List<KeptLog> readSetAside() {
         return List.of();
     }

@@ -16,6 +16,7 @@ import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
 import org.gavel.protocol.wire.MessageType;
 import org.gavel.protocol.wire.Release;
+import org.gavel.protocol.wire.WireTypes;
 
 /** A datagram's way in: whose is it, what does it acknowledge, is it new, what does it say. */
 final class Inlet {
@@ -183,7 +184,7 @@ final class Inlet {
     private static boolean isProcessCheck(DatagramHeader header, byte[] bytes, int length) {
         int frame = DatagramHeader.BYTES + 2;
         return header.sequence() == 0 && !header.has(DatagramHeader.FRAGMENT) && length > frame
-                && frame + DatagramCodec.shortAt(bytes, DatagramHeader.BYTES) == length && MessageType.ofCode(bytes[frame]) == MessageType.PROCESS_CHECK;
+                && frame + DatagramCodec.shortAt(bytes, DatagramHeader.BYTES) == length && WireTypes.ofCode(bytes[frame]) == MessageType.PROCESS_CHECK;
     }
 
     /** A recycled port gets what was meant for its former owner; a restarted party what was meant for its former start. */

@@ -122,7 +122,7 @@ public final class LinkLayer implements Links, DatagramReceiver {
             return false;
         }
         link.ref = to;
-        if (OperatorAuthenticator.isOperatorCommand(message)) {
+        if (message.needsSignature()) {
             operatorsWords.said(message, frame);
         }
         if (!link.send.accepts(frame.length)) {

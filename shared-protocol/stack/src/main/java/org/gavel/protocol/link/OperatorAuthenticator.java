@@ -15,7 +15,6 @@ import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
-import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Authenticates commands that only a cluster's operator may issue. A node that receives one challenges the sender to
@@ -45,12 +44,6 @@ final class OperatorAuthenticator {
         this.self = self;
         this.codec = codec;
         this.listener = listener;
-    }
-
-    static boolean isOperatorCommand(Message message) {
-        return message instanceof Message.Fault
-                || message instanceof Message.Request request
-                        && RequestKind.of(request).needsSignature();
     }
 
     // ---------------------------------------------------------------- sender
@@ -84,10 +77,8 @@ final class OperatorAuthenticator {
                     at(node, at),
                     Links.LINK_GROUP,
                     new Message.Word(challenge.nonce(), signature.length, join(signature, challenge.bytes())));
-        } else if (command instanceof Message.Fault fault) {
-            layer.tell(node, at, new Message.FaultReply(fault.requestId(), false, challenge.sentence()));
-        } else if (command instanceof Message.Request request) {
-            layer.tell(node, at, new Message.Reply(request.requestId(), "refused", challenge.sentence()));
+        } else {
+            layer.tell(node, at, command.refusal(challenge.sentence()));
         }
     }
 
@@ -98,7 +89,7 @@ final class OperatorAuthenticator {
      * executed yet.
      */
     boolean challengeIfNeeded(PeerId sender, Address from, Message message, byte[] bytes, int offset, int length) {
-        if (!isOperatorCommand(message) || !host.operators().exist()) {
+        if (!message.needsSignature() || !host.operators().exist()) {
             return false;
         }
         long nonce = host.random() | 1;
@@ -148,7 +139,7 @@ final class OperatorAuthenticator {
     private void notifyListener(String operator, byte[] frame) {
         try {
             Message command = codec.decode(frame, 0, frame.length).message();
-            if (isOperatorCommand(command)) {
+            if (command.needsSignature()) {
                 listener.onOperatorsWord(operator, command);
             }
         } catch (MalformedException e) {

@@ -68,6 +68,7 @@ public abstract class LeaderElection {
             NodeContext context,
             ReplicatedGroup group,
             long number,
+            String office,
             Links links,
             PeerHealth health,
             Runnable onLeaderLost) {
@@ -77,7 +78,7 @@ public abstract class LeaderElection {
         this.onLeaderLost = onLeaderLost;
         last = new LastLeader(context, Uid.NOBODY, 0);
         succession = new SuccessionWriter(context);
-        office = number == Links.RING_GROUP ? "manager" : "auctioneer";
+        this.office = office;
         lcr = new LcrElection(number, context.self(), context.host(), links, new Nominations());
         preVote = new PreVote(context, group, this, (to, message) -> links.sendUnreliable(to, number, message));
     }

@@ -16,7 +16,7 @@ public final class ManagerElection extends LeaderElection {
     private ViewId viewAhead = ViewId.NONE;
 
     ManagerElection(NodeContext context, RingGroup<?> ring) {
-        super(context, ring.group(), Links.RING_GROUP, ring.links(), context.health(), () -> {});
+        super(context, ring.group(), Links.RING_GROUP, "manager", ring.links(), context.health(), () -> {});
         this.ring = ring;
     }
 

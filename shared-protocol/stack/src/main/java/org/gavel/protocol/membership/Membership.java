@@ -2,8 +2,8 @@ package org.gavel.protocol.membership;
 
 import java.util.List;
 import java.util.Locale;
+import org.gavel.protocol.context.RingControl;
 import org.gavel.protocol.context.NodeContext;
-import org.gavel.protocol.context.NodeControl;
 import org.gavel.protocol.discovery.Discovery;
 import org.gavel.protocol.discovery.DiscoveryListener;
 import org.gavel.protocol.election.ElectionResult;
@@ -95,7 +95,7 @@ public final class Membership {
 
     private final NodeContext context;
     private final Listener listener;
-    private final NodeControl control;
+    private final RingControl control;
     private final Timers<Timer> timers;
     private final Discovery discovery;
     private final Bootstrap bootstrap;
@@ -121,7 +121,7 @@ public final class Membership {
     private boolean isReplaced;
     private boolean isOtherVersionReported;
 
-    public Membership(NodeContext context, Listener listener, NodeControl control) {
+    public Membership(NodeContext context, Listener listener, RingControl control) {
         this.context = context;
         this.listener = listener;
         this.control = control;

@@ -2,6 +2,7 @@ package org.gavel.protocol.membership;
 
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.gavel.protocol.context.NodeContext;
@@ -23,7 +24,7 @@ import org.gavel.protocol.wire.MessageType;
  * bootstrap election, the ring or another group. Log replication, heartbeats and election tokens take that route.
  */
 public final class MessageRouter {
-    private final Map<MessageType, BiConsumer<Origin, Message>> handlers = new EnumMap<>(MessageType.class);
+    private final Map<Class<?>, BiConsumer<Origin, Message>> handlers = new HashMap<>();
     private final NodeContext context;
     private final RingParticipant<?> participant;
 
@@ -58,11 +59,7 @@ public final class MessageRouter {
 
     /** Registers a handler. Several handlers of one message run in the order in which they were registered. */
     public <M extends Message> void on(Class<M> messageClass, BiConsumer<Origin, M> handler) {
-        MessageType type = Arrays.stream(MessageType.values())
-                .filter(candidate -> candidate.record() == messageClass)
-                .findFirst()
-                .orElseThrow();
-        handlers.merge(type, (from, message) -> handler.accept(from, messageClass.cast(message)), BiConsumer::andThen);
+        handlers.merge(messageClass, (from, message) -> handler.accept(from, messageClass.cast(message)), BiConsumer::andThen);
     }
 
     /** Registers a handler that runs only while this node is the manager. */
@@ -83,7 +80,7 @@ public final class MessageRouter {
         if (message instanceof Message.Heartbeat heartbeat) {
             participant.application().onHeartbeat(from, heartbeat);
         }
-        BiConsumer<Origin, Message> handler = handlers.get(message.type());
+        BiConsumer<Origin, Message> handler = handlers.get(message.getClass());
         if (handler != null) {
             handler.accept(from, message);
         } else if (group == Links.NODE_GROUP) {

@@ -66,9 +66,9 @@ public final class OtherRings {
         }
         answer(other);
         if (ring.state().hasUsersData()) {
-            if (other.sold()) {
+            if (other.used()) {
                 split = "another ring of this cluster, led by " + other.inm() + " at "
-                        + other.inm().address() + ", has also run auctions; the two rings cannot merge";
+                        + other.inm().address() + ", has also " + ring.state().describeUse() + "; the two rings cannot merge";
                 splitSeenMs = context.host().nowMs();
                 context.trace(
                         "discovery",
@@ -85,7 +85,7 @@ public final class OtherRings {
                         && Long.compareUnsigned(
                                         view.id().foundation(), other.view().foundation())
                                 < 0;
-        if (other.sold() || smaller) {
+        if (other.used() || smaller) {
             dissolve("the ring merges into the ring of " + other.inm());
         }
     }
@@ -121,7 +121,7 @@ public final class OtherRings {
         dissolving = false;
     }
 
-    /** Returns a warning while this ring and another have both run auctions and so cannot merge, or null otherwise. */
+    /** Returns a warning while this ring and another both have users' data and so cannot merge, or null otherwise. */
     public String splitNotice() {
         return split != null
                         && context.host().nowMs() - splitSeenMs

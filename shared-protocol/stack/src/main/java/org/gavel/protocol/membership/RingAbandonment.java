@@ -81,7 +81,7 @@ final class RingAbandonment {
         RingGroup<?> ring = participant.ring();
         boolean leaves = hasNoQuorum && ring.hasThisNode() && !ring.mayHoldUsersData() && !isBehind(ring);
         if (leaves) {
-            participant.membership().reset("the ring has too few replicas left for a quorum and has run no auction");
+            participant.membership().reset("the ring has too few replicas left for a quorum and has no users' data");
         }
         return leaves;
     }

@@ -20,6 +20,11 @@ public interface RingMachine extends StateMachine {
     /** Returns true if something would be lost with this ring. Such a ring never dissolves, and binds its nodes. */
     boolean hasUsersData();
 
+    /** Says what a ring with users' data has done, to complete the words "another ring has also". */
+    default String describeUse() {
+        return "stored data";
+    }
+
     /** Returns true if applying the entry may make {@link #hasUsersData} true. */
     boolean isUsersData(LogEntry entry);
 

@@ -2,9 +2,9 @@ package org.gavel.protocol.membership;
 
 import java.util.List;
 import java.util.function.Supplier;
+import org.gavel.protocol.context.RingControl;
+import org.gavel.protocol.context.RingSettings;
 import org.gavel.protocol.context.NodeContext;
-import org.gavel.protocol.context.NodeControl;
-import org.gavel.protocol.context.NodeSettings;
 import org.gavel.protocol.context.PersistentState;
 import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.heartbeat.DetectorListener;
@@ -30,11 +30,10 @@ import org.gavel.protocol.wire.Message;
  * A node that finds a ring, joins it, and replicates the ring's state machine with the other members. This class
  * constructs the protocols of a process and connects them. All methods must be called on the host's thread.
  *
- * <p>It knows nothing of what the state machine does. {@code ServerNode} builds the auction house on it, and
- * {@code CounterRingTest} a counter.
+ * <p>It knows nothing of what the state machine does. {@code RingMember} is the simplest program on top of it.
  */
 public final class RingNode<S extends RingMachine> {
-    private final NodeControl control;
+    private final RingControl control;
     private final LinkLayer links;
     private final FailureDetector detector;
     private final NodeContext context;
@@ -47,7 +46,7 @@ public final class RingNode<S extends RingMachine> {
      *
      * @param newState creates the empty state machine for each ring that the node enters
      */
-    public RingNode(NodeSettings settings, Host host, NodeControl control, Supplier<S> newState) {
+    public RingNode(RingSettings settings, Host host, RingControl control, Supplier<S> newState) {
         this.control = control;
         host.operators().enforce();
         NodeRef self = new NodeRef(

@@ -2,8 +2,8 @@ package org.gavel.protocol.membership;
 
 import java.util.List;
 import java.util.function.Supplier;
+import org.gavel.protocol.context.RingControl;
 import org.gavel.protocol.context.NodeContext;
-import org.gavel.protocol.context.NodeControl;
 import org.gavel.protocol.context.PersistentState;
 import org.gavel.protocol.election.ElectionResult;
 import org.gavel.protocol.heartbeat.Death;
@@ -41,7 +41,7 @@ public final class RingParticipant<S extends RingMachine> {
     /** The ring's state when this node last stopped being a member, or null. */
     private S stateOnLeaving;
 
-    RingParticipant(NodeContext context, NodeControl control, Supplier<S> newState) {
+    RingParticipant(NodeContext context, RingControl control, Supplier<S> newState) {
         this.context = context;
         this.newState = newState;
         membership = new Membership(context, new MembershipListener(), control);

@@ -61,7 +61,7 @@ final class CommandIntake {
             return SubmitResult.refused("a command of " + m.bytes().length + " bytes exceeds the limit of " + settings.bodyBytesMax() + " bytes");
         }
         if (m.bytes().length > ReplicaLog.LONG_BYTES && replica.log().longBytes() > LONG_BYTES_MAX) {
-            return SubmitResult.refused("the log has no room for another long list; try again after more bids or commands");
+            return SubmitResult.refused("the log has no room for another long list; try again after more commands");
         }
         SessionTable.Key key = new SessionTable.Key(m.client(), m.session());
         long applied = replica.sessions().lastSequence(key);

@@ -14,7 +14,7 @@ import org.gavel.protocol.wire.MalformedException;
  *
  * @param index the index of its entry, or 0 for a group's first configuration
  * @param epoch the epoch of its entry
- * @param payload JSON for the state machine: the ring's view, or an auction's members
+ * @param payload JSON for the state machine: the ring's view, or another group's members
  */
 public record Configuration(long index, long epoch, List<Acceptor> acceptors, String payload) {
     private static final Gson GSON = new Gson();

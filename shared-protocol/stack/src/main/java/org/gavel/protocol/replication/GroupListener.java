@@ -63,7 +63,7 @@ public interface GroupListener {
     /** This node has won a failover, and should continue the group's clock from that time. */
     default void onGroupTime(long epoch, long timeMs) {}
 
-    /** Returns the group's clock, as far as this node knows. An auction's clock is paused while it has no leader. */
+    /** Returns the group's clock, as far as this node knows. It may be paused while the group has no leader. */
     default long groupTimeMs() {
         return 0;
     }

@@ -16,8 +16,8 @@ import org.gavel.protocol.wire.DatagramCodec;
  * @param snapshotPieceBytes   of one snapshot piece
  * @param snapshotBytesMax     a larger snapshot is refused by its receiver
  * @param snapshotEveryEntries a snapshot is taken this often; two are kept, so the log keeps up to twice as many committed entries behind one
- * @param learnerLogBytesMax   a learner that lacks more bytes of committed entries than this, and than a snapshot has, gets the snapshot. An auction never
- *                             does that, because a later auctioneer needs the entries to continue its participants' streams
+ * @param learnerLogBytesMax   a learner that lacks more bytes of committed entries than this, and than a snapshot has, gets the snapshot. A streaming group never
+ *                             does that, because a later leader needs the entries to continue its participants' streams
  * @param uncommittedMax       entries that may wait for their commit; above, new commands are refused as busy
  * @param queuedMax            commands that may wait for a pending configuration
  * @param bodyBytesMax         of a command
@@ -28,7 +28,7 @@ public record GroupSettings(long takeOverTimeoutMs, long commitDelayMs, long def
                             int appendBytesMax, int fetchBytesMax, int snapshotPieceBytes, int snapshotBytesMax, int snapshotEveryEntries,
                             int learnerLogBytesMax, int uncommittedMax, int queuedMax, int bodyBytesMax, int sessionsMax, int repliesMax) {
 
-    /** More than a log can have: 20,000 entries of an auction are below 80 MiB. */
+    /** More than a log can have: 20,000 entries of 4 KiB are below 80 MiB. */
     private static final int NEVER = Integer.MAX_VALUE;
 
     /** Returns true if work that no commit waits for is deferred ({@link AppendBatching}). */
@@ -42,14 +42,9 @@ public record GroupSettings(long takeOverTimeoutMs, long commitDelayMs, long def
                 10_000, 1_024);
     }
 
-    /** For an auction: its longest command, a bid with the longest note in escapes, is below 4 KiB, and each one stays in all four logs for 20,000 more. */
-    public static GroupSettings ofAuctions() {
-        return ofSales(4 << 10);
-    }
-
-    /** For an auction of many lots, whose list is one command. */
-    public static GroupSettings ofSales(int listBytesMax) {
-        return new GroupSettings(1_000, 20, 5, 1_000, 500, 256, DatagramCodec.BATCH_BYTES, 192 << 10, 64 << 10, 64 << 20, 10_000, NEVER, 16_384, 16_384, listBytesMax,
+    /** Returns the settings of a group with many commands, which it streams to its clients. */
+    public static GroupSettings ofStreams(int bodyBytesMax) {
+        return new GroupSettings(1_000, 20, 5, 1_000, 500, 256, DatagramCodec.BATCH_BYTES, 192 << 10, 64 << 10, 64 << 20, 10_000, NEVER, 16_384, 16_384, bodyBytesMax,
             10_000, 1_024);
     }
 }

@@ -7,7 +7,7 @@ import org.gavel.protocol.wire.LogEntry;
  * nothing of commits; who calls it keeps what is committed from being cut.
  */
 final class ReplicaLog {
-    /** A longer command is a rare one, such as a list of lots. */
+    /** A longer command is a rare one, such as a long list. */
     static final int LONG_BYTES = 4 << 10;
     private static final int SLOTS_MIN = 256;
 

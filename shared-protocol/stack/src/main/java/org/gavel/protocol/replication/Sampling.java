@@ -8,10 +8,10 @@ import org.gavel.protocol.wire.LogEntry;
  * and messages carry nothing for it.
  */
 public final class Sampling {
-    /** Group time, in ms: a bid typed by hand is nearly always seen, and a group under load tells of four a second besides first bids. */
+    /** Group time, in ms: a command typed by hand is nearly always seen, and a group under load tells of four a second besides first commands. */
     public static final long PERIOD_MS = 250;
 
-    /** A session opens with a join and a first bid, which usually fall into the same period. */
+    /** A session opens with a join and a first command, which usually fall into the same period. */
     private static final long OPENING_COMMANDS = 2;
 
     private Sampling() { }

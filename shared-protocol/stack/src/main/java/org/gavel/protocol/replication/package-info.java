@@ -1,6 +1,6 @@
 /**
  * Replicates a log among a group of nodes, so that no crash loses an acknowledged command (protocol.md section 7). The
- * ring and every auction each have one {@link org.gavel.node.server.replication.ReplicatedGroup}. The caller decides
+ * ring and every other group each have one {@link org.gavel.protocol.replication.ReplicatedGroup}. The caller decides
  * who is nominated and who should vote. This package only makes that safe.
  *
  * <p>A reader who knows Raft can read the classes in this order:
@@ -19,7 +19,7 @@
  * "Viewstamped Replication" (1988). The no-op entry and the most up-to-date log are those of Ongaro and Ousterhout, "In
  * Search of an Understandable Consensus Algorithm" (2014), section 5.4.
  *
- * <p>A node throws an {@link org.gavel.node.server.replication.InvariantViolation} if it sees two leaders of one epoch,
+ * <p>A node throws an {@link org.gavel.protocol.replication.InvariantViolation} if it sees two leaders of one epoch,
  * committed logs that differ, or a leader that lacks a committed entry.
  */
 package org.gavel.protocol.replication;

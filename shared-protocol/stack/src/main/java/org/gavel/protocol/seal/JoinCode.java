@@ -6,9 +6,9 @@ import java.security.MessageDigest;
 import org.gavel.protocol.text.Base32;
 
 /**
- * The code that guests of a secured cluster need on their phones. It is 50 bits of an HMAC under the cluster key, so
+ * The code that admits users without the key to a secured cluster. It is 50 bits of an HMAC under the cluster key, so
  * all members compute the same code, and the key cannot be computed from it. A restored event keeps the code of the
- * original, because it is printed on the cards.
+ * original, because it is printed for its users.
  */
 public final class JoinCode {
     private static final int LENGTH = 10;
@@ -25,11 +25,11 @@ public final class JoinCode {
     }
 
     /**
-     * Compares what a guest gave with the code, in constant time. Letter case, spaces and hyphens are ignored, and O, I
+     * Compares what a user gave with the code, in constant time. Letter case, spaces and hyphens are ignored, and O, I
      * and L count as the digits that they resemble.
      *
      * @param code the cluster's code; an empty one accepts anything
-     * @param typed what the guest gave, or null
+     * @param typed what the user gave, or null
      */
     public static boolean accepts(String code, String typed) {
         if (code.isEmpty() || typed == null) {

@@ -88,10 +88,10 @@ public final class Names {
 
     /**
      * Returns a key that is equal for all spellings of one name. It accepts any text, and is only for comparing, never
-     * for display. A sale's rules use it to recognise sellers, so a change needs a new {@code RuleSet}.
+     * for display. Replicated rules use it, so a change would alter what stored logs mean.
      */
     public static String key(String name) {
-        // Each bid on a lot with a seller comes here, and most names need no table of Unicode.
+        // Many commands come here, and most names need no table of Unicode.
         if (PLAIN.matcher(name).matches() && !name.contains("  ")) {
             return name.strip().toLowerCase(Locale.ROOT);
         }
@@ -103,7 +103,7 @@ public final class Names {
     }
 
     /**
-     * Returns the key under which a name owns something: a bill, a signing key, a folder or a cluster. Unlike
+     * Returns the key under which a name owns something: an account, a signing key, a folder or a cluster. Unlike
      * {@link #key}, it tells the forms of punctuation and digits apart. It must never change, because stored data would
      * get other owners.
      */

@@ -9,7 +9,7 @@ public final class Plurals {
         return count(number, noun, noun + "s");
     }
 
-    /** Returns a text such as "1 entry" or "3 lots are", for words whose plural is more than a final s. */
+    /** Returns a text such as "1 entry" or "3 nodes are", for words whose plural is more than a final s. */
     public static String count(long number, String singular, String plural) {
         return number + " " + (number == 1 ? singular : plural);
     }

@@ -1,9 +1,9 @@
 package org.gavel.protocol.trace;
 
+import com.google.gson.JsonObject;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
-import java.util.function.LongFunction;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.ElectionRecord;
@@ -11,15 +11,16 @@ import org.gavel.protocol.wire.ElectionRecord.Discard;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Finding;
 import org.gavel.protocol.wire.Succession;
+import org.gavel.protocol.wire.Worded;
 
 /**
  * One thing that happened inside a node, told for people and for the window.
  *
  * @param atMs     the node's wall-clock time
  * @param node     where
- * @param protocol the folder's name: discovery, link, heartbeat, ring, election, multicast, replication, auction
+ * @param protocol the folder's name: discovery, link, heartbeat, ring, election, multicast, replication, or the application's own
  * @param kind     the word of a {@link TraceKind}, or any word that another version has used
- * @param group    the group it concerns; 0 for the node itself, 1 for the ring, any other number for an auction
+ * @param group    the group it concerns; 0 for the node itself, 1 for the ring, any other number for another group
  * @param subject  the other party it concerns, or {@link Uid#NOBODY}
  * @param sentence plain words, without the node's own name
  * @param peer     where this is the sending or the receipt of one message: the other end of it; else {@link Uid#NOBODY}
@@ -42,7 +43,7 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
     /**
      * Numbers of a group's elections and its log.
      *
-     * @param log     which log: an auction's group, or the random number of a ring's foundation, as two rings may be heard at once
+     * @param log     which log: another group's number, or the random number of a ring's foundation, as two rings may be heard at once
      * @param epoch   of the election, or of the leadership
      * @param index   how far the log reaches that it speaks of, 0 for none: taken over (promised), known committed (all others)
      * @param parties who could have been elected, by the word of the one who was (nominated), or whose promises it had (promised); null for all others
@@ -72,25 +73,11 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
     }
 
     /**
-     * The log entry that an event concerns. Only the auctioneer's commit has more than the index.
+     * The log entry that an event concerns.
      *
-     * @param bid the bid that the entry holds, or null
-     * @param highBid the highest bid after the entry, or null
+     * @param details what the application says about the entry, or null; in JSON, these fields stand beside the index
      */
-    public record Entry(long index, Bid bid, HighBid highBid) {
-        /** A bid and its result. */
-        public record Bid(long amountCents, boolean accepted) { }
-
-        /** The high bidder's name and the price. */
-        public record HighBid(String name, long priceCents) { }
-
-        /** Returns the sentence of the auctioneer's commit, with its amounts written by {@code money}. */
-        public String commitSentence(LongFunction<String> money) {
-            return "committed entry " + index
-                + (bid == null ? "" : " (bid of " + money.apply(bid.amountCents) + (bid.accepted ? " accepted)" : " rejected)"))
-                + (highBid == null ? "" : "; " + highBid.name + " is winning at " + money.apply(highBid.priceCents));
-        }
-    }
+    public record Entry(long index, JsonObject details) { }
 
     public TraceEvent {
         // A node of an earlier version does not say them.
@@ -136,7 +123,7 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
         return TraceKind.of(kind);
     }
 
-    public boolean is(TraceKind other) {
+    public boolean is(Worded other) {
         return other.word().equals(kind);
     }
 
@@ -181,12 +168,7 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
 
     /** Returns this event as a step of the command at this index of the log. */
     public TraceEvent about(long index) {
-        return about(new Entry(index, null, null));
-    }
-
-    /** Returns the bid whose commit this event reports, or null. */
-    public Entry.Bid bid() {
-        return entry == null ? null : entry.bid();
+        return about(new Entry(index, null));
     }
 
     /** The same by another clock: machines' own may be hours apart. */
@@ -254,9 +236,9 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
         return finding != null && finding.cause() == FailureCause.SHUTDOWN;
     }
 
-    /** The group in a word for people: node, ring, or an auction's number by its last digits, which tell the auctions of one ring apart. */
-    public String groupName() {
-        return group == Links.NODE_GROUP ? "node" : group == Links.RING_GROUP ? "ring" : "auction " + HexFormat.of().toHexDigits(group, 4);
+    /** Names the group for people: node, ring, or this noun with the last digits of another group's number. */
+    public String groupName(String other) {
+        return group == Links.NODE_GROUP ? "node" : group == Links.RING_GROUP ? "ring" : other + " " + HexFormat.of().toHexDigits(group, 4);
     }
 
     /** It is the sending of one message to {@link #peer}. */

@@ -2,12 +2,19 @@ package org.gavel.protocol.trace;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.JsonDeserializationContext;
+import com.google.gson.JsonDeserializer;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
+import com.google.gson.JsonSerializationContext;
+import com.google.gson.JsonSerializer;
 import com.google.gson.TypeAdapter;
 import com.google.gson.reflect.TypeToken;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
+import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -21,6 +28,7 @@ public final class TraceJson {
             .disableHtmlEscaping()
             .registerTypeAdapter(Uid.class, new HexUid())
             .registerTypeAdapter(String.class, new SharedStrings())
+            .registerTypeAdapter(TraceEvent.Entry.class, new FlatEntry())
             .create();
     private static final TypeToken<List<TraceEvent>> EVENTS = new TypeToken<>() {};
 
@@ -109,6 +117,28 @@ public final class TraceJson {
         @Override
         public Uid read(JsonReader in) throws IOException {
             return Uid.parseHex(in.nextString());
+        }
+    }
+
+    /** Puts an entry's details beside its index. */
+    private static final class FlatEntry implements JsonSerializer<TraceEvent.Entry>, JsonDeserializer<TraceEvent.Entry> {
+        private static final String INDEX = "index";
+
+        @Override
+        public JsonElement serialize(TraceEvent.Entry entry, Type type, JsonSerializationContext context) {
+            JsonObject json = new JsonObject();
+            json.addProperty(INDEX, entry.index());
+            if (entry.details() != null) {
+                json.asMap().putAll(entry.details().asMap());
+            }
+            return json;
+        }
+
+        @Override
+        public TraceEvent.Entry deserialize(JsonElement json, Type type, JsonDeserializationContext context) {
+            JsonObject details = context.deserialize(json, JsonObject.class);
+            Long index = context.deserialize(details.remove(INDEX), Long.class);
+            return new TraceEvent.Entry(index == null ? 0 : index, details.isEmpty() ? null : details);
         }
     }
 }

@@ -38,10 +38,6 @@ public enum TraceKind implements Worded {
     DRAINING,
     UNKNOWN_COMMAND,
     WORD,
-    CATALOGUE_DOWN,
-    CATALOGUE_UP,
-    CATALOGUE_INVALID,
-    CATALOGUE_CONFLICT,
 
     // Elections.
     STARTED,
@@ -91,7 +87,7 @@ public enum TraceKind implements Worded {
     COMMITTED,
     DELIVERED_SENT,
 
-    // Auctions.
+    // Groups other than the ring.
     ASSIGNED,
     LEFT,
     RECOVERED,
@@ -123,9 +119,8 @@ public enum TraceKind implements Worded {
     SHUT_DOWN,
     RESULT,
 
-    /** A deliberately broken protocol has lost an accepted bid. The event's facts identify the entry. */
-    BID_LOST,
-    /** Any other word, such as one that another version has recorded. The event keeps that word. */
+
+    /** Any other word, such as one of the application or of another version. The event keeps that word. */
     OTHER;
 
     private final String word = Worded.super.word().replace('_', '-');

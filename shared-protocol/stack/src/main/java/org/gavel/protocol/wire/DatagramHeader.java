@@ -15,7 +15,7 @@ import org.gavel.protocol.identity.Uid;
  *  100 messages, each behind its length (2); or one fragment: message number (4), total length (4), offset (4), bytes
  * </pre>
  * The checksum is there because a datagram that was damaged on its way is still believed: UDP's own has 16 bits, is optional, and often
- * computed by the very card that damages. A changed number in an append or a 'held' would be a lost bid. It is no signature.
+ * computed by the very card that damages. A changed number in an append or a 'held' would be a lost command. It is no signature.
  * A secured cluster encrypts all of it ({@code org.gavel.protocol.seal}); {@link DatagramCodec#DATAGRAM_BYTES_MAX} leaves room for that.
  *
  * @param flags      see the constants

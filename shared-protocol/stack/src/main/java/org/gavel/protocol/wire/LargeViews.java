@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 
 /**
  * Decides which messages travel compressed: those that carry the view of a large ring. Every member gets each view,
- * which takes some forty datagrams for a hundred members. Bids never pay for compression.
+ * which takes some forty datagrams for a hundred members. Commands never pay for compression.
  */
 final class LargeViews {
     /** Longer entries are sent as they are, and a receiver expands no more than this. */
@@ -15,8 +15,8 @@ final class LargeViews {
     private LargeViews() {}
 
     /** Returns true for the types that carry log entries between replicas. No other type is ever expanded. */
-    static boolean mayBeIn(MessageType type) {
-        return switch (type) {
+    static boolean mayBeIn(WireType wireType) {
+        return wireType instanceof MessageType type && switch (type) {
             case APPEND, FETCHED, PROMISE, PROMISE_REFUSED -> true;
             default -> false;
         };

@@ -41,7 +41,7 @@ public final class LogEntry {
     private static final int LOWEST_UNANSWERED_AT = 61;
 
     private final byte[] bytes;
-    // These are read many times for each bid, so they are decoded once.
+    // These are read many times for each command, so they are decoded once.
     private final long epoch;
     private final long index;
     private final long session;
@@ -147,7 +147,7 @@ public final class LogEntry {
         return index;
     }
 
-    /** The leader's group time when it was sequenced: auction time in an auction. */
+    /** The leader's group time when it was sequenced. */
     public long timeMs() {
         return longAt(TIME_AT);
     }

@@ -8,18 +8,41 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 
 /**
- * Everything that travels: one record a message, grouped by protocol, so that this page is the system's vocabulary. A message is
+ * The messages of the stack: one record a message, grouped by protocol, so that this page is the system's vocabulary. A message is
  * written as JSON or as bare numbers; one that carries {@link Carrier bytes} has them behind its fields, untouched. The group it concerns (0 the node, 1 the
- * ring, above: an auction) and the sender stand in the frame, not in the message. Times in ms, money in cents. What may be null says so
+ * ring, above: another group) and the sender stand in the frame, not in the message. Times are in ms. What may be null says so
  * ({@link OrNull}); the codec refuses any other null, in both directions.
  */
 public sealed interface Message {
+    /** Returns the type on which the stack's protocols switch. */
     default MessageType type() {
-        return MessageType.of(getClass());
+        return (MessageType) wireType();
+    }
+
+    default WireType wireType() {
+        return WireTypes.of(getClass());
+    }
+
+    /** Returns true if an operator must sign this message in a cluster that has operators. */
+    default boolean needsSignature() {
+        return false;
+    }
+
+    /** Returns the answer that its sender receives if it cannot sign a message that {@link #needsSignature}. */
+    default Message refusal(String sentence) {
+        throw new IllegalStateException(wireType() + " needs no signature");
+    }
+
+    /** A message of the application that runs on the stack. A {@link WireType.Provider} lists their types. */
+    non-sealed interface OfApplication extends Message {
+        @Override
+        default MessageType type() {
+            return MessageType.APPLICATION;
+        }
     }
 
     /** A message with raw bytes behind its fields: log entries, snapshots, command bodies. */
-    sealed interface Carrier extends Message {
+    non-sealed interface Carrier extends Message {
         /** Never null. */
         byte[] bytes();
 
@@ -40,26 +63,8 @@ public sealed interface Message {
     /** Every member answers a Hello; {@code inm} null where the member knows none. */
     record HelloReply(NodeRef member, ViewId view, @OrNull NodeRef inm) implements Message { }
 
-    /** The INM, every heartbeat: this cluster exists. {@code sold}: an auction was started in this foundation. */
-    record Announce(ViewId view, NodeRef inm, int members, boolean sold) implements Message { }
-
-    /**
-     * A client (or window) looks for the cluster, or for an auction's active; repeated until answered. {@code auctionId} null: just the cluster. {@code client}: who
-     * asks, where a member that was asked as a seed passes it on to its INM; null in the question itself.
-     */
-    record Lookup(long requestId, @OrNull String auctionId, @OrNull NodeRef client) implements Message {
-        public Lookup(long requestId, String auctionId) {
-            this(requestId, auctionId, null);
-        }
-    }
-
-    /**
-     * Answer of the INM, of a caretaker, or of the auction's active. {@code active} null: none known (yet).
-     * {@code auctionState}: null where no auction was asked for, else unknown, electing, running, finished. {@code servers}: a handful of
-     * the living members; with the next request id the next handful.
-     */
-    record LookupReply(long requestId, ViewId view, NodeRef answerer, @OrNull NodeRef inm, List<NodeRef> servers, @OrNull String auctionId,
-                       @OrNull String auctionState, long group, @OrNull NodeRef active, @OrNull String notice) implements Message { }
+    /** The INM, every heartbeat: this cluster exists. {@code used}: the ring has users' data. */
+    record Announce(ViewId view, NodeRef inm, int members, boolean used) implements Message { }
 
     /** A sentence to a party that is turned away: another version, a twin with the same uid, a name that is another's. */
     record Refused(String code, String sentence) implements Message {
@@ -91,8 +96,8 @@ public sealed interface Message {
      * @param epoch      the epoch of the group it is leader or follower in
      * @param lastIndex  highest index sequenced (leader) or held (follower): a lost tail shows
      * @param commitIndex highest index known committed
-     * @param timeMs     auction time at the leader; 0 in the ring
-     * @param members    an active names its group's members, the INM itself; empty from whoever does not lead
+     * @param timeMs     group time at the leader; 0 in the ring
+     * @param members    another group's leader names its group's members, the INM itself; empty from whoever does not lead
      * @param paused     whether the sender leads, but reaches no quorum
      */
     record Heartbeat(ViewId view, long epoch, long lastIndex, long commitIndex, long timeMs, List<Uid> members, boolean paused) implements Message {
@@ -294,82 +299,10 @@ public sealed interface Message {
     /** 'Over': you are no longer a member (or this group is finished); {@code reason} in words. The receiver turns idle and says Hello. */
     record Over(ViewId view, String reason) implements Message { }
 
-    /** INM to the four: this auction is yours. Group number in the frame; {@code ring} in ring order, the log ids of the acceptors drawn by the INM; {@code item} as JSON. */
-    record Assign(ViewId view, long inmEpoch, String auctionId, List<NodeRef> ring, List<Acceptor> acceptors, String item, long durationMs,
-                  Uid seller, String sellerName) implements Message { }
-
-    /** {@code accepted} false: busy, with {@code reason}. {@code logId} is the acceptor's fresh log. */
-    record AssignReply(String auctionId, boolean accepted, String reason, long logId) implements Message { }
-
-    /**
-     * An auctioneer reports its group to the manager once it serves, and after every change. In an event,
-     * {@code voters} lists all acceptors unless they are changing.
-     */
-    record ActiveReport(String auctionId, long epoch, NodeRef active, List<Uid> members, long priceCents, Uid leader, String leaderName,
-                        long bids, long endsInMs, String state, List<Uid> acceptors, String title, List<Uid> voters) implements Message {
-        /** Creates a report without the present title, which only the auctioneer of a sale gives. */
-        public ActiveReport(String auctionId, long epoch, NodeRef active, List<Uid> members, long priceCents, Uid leader, String leaderName,
-                            long bids, long endsInMs, String state, List<Uid> acceptors) {
-            this(auctionId, epoch, active, members, priceCents, leader, leaderName, bids, endsInMs, state, acceptors, "", List.of());
-        }
-    }
-
-    /** An active asks the INM for a node in place of the ones that it lost. */
-    record NeedMember(String auctionId, long epoch, List<Uid> members, List<Uid> lost) implements Message { }
-
-    /** INM to the active: take this one, whose fresh log is {@code logId}. {@code node} null: none is idle. */
-    record Replacement(String auctionId, @OrNull NodeRef node, long logId) implements Message { }
-
-    /** The manager asks a node to continue its auction alone. The node waits until the ring has recorded this epoch. */
-    record Recover(long epoch) implements Message { }
-
-    /** The active, or, where there is none, whoever knows it, to the INM until the ring has it: the auction's result, as JSON. */
-    record Finished(String auctionId, String result, String history) implements Message {
-        public Finished(String auctionId, String result) {
-            this(auctionId, result, "");
-        }
-    }
-
-    /**
-     * A node of an auction to whoever answers for the ring, at each heartbeat while no INM learns from an active how it stands. For people: nothing is decided by it.
-     *
-     * @param group      the JSON of its report of the group
-     * @param priceCents as this node knows it to be committed, like the leader and the bids
-     * @param result     JSON of its end, without a sale's lots; empty before
-     */
-    record CopyReport(String auctionId, String group, long priceCents, String leaderName, long bids, long leftMs, String result, Uid leader, LogTail tail) implements Message {
-        public CopyReport(String auctionId, String group, long priceCents, String leaderName, long bids, long leftMs, String result) {
-            this(auctionId, group, priceCents, leaderName, bids, leftMs, result, Uid.NOBODY, LogTail.NONE);
-        }
-    }
-
     /** A supervisor broadcasts this for a node that it keeps down. The address is its own. */
     record KeptDown(NodeRef node, long forMs) implements Message { }
 
     // ---------------------------------------------------------------- client
-
-    /** {@code kind}: the wire name of a {@link RequestKind}. {@code argument}: JSON of the kind's own record in protocol.client. */
-    record Request(long requestId, Uid client, String kind, String argument) implements Message { }
-
-    /** {@code code}: ok, refused, not-inm, read-only, undecided (it may yet take effect). {@code body}: JSON on ok, else a sentence. */
-    record Reply(long requestId, String code, String body) implements Message { }
-
-    /** The compressed body of a successful {@code list} or {@code status}. Its sender is a manager with a quorum and many watchers, and wants the next one without a lookup. */
-    record CrowdReply(long requestId, byte[] bytes) implements Carrier {
-        @Override public CrowdReply withBytes(byte[] b) { return new CrowdReply(requestId, b); }
-    }
-
-    /** Opens (or reopens, after a crash) the stream of one participant from the first index it has not seen; 0: send a snapshot. */
-    record Attach(String auctionId, Uid client, String name, long fromIndex) implements Message { }
-
-    /**
-     * The stream starts: entries from {@code nextIndex} on follow. {@code snapshot}: JSON of the auction's state at nextIndex - 1,
-     * empty when the client's own state goes on without a gap.
-     */
-    record Attached(String auctionId, NodeRef active, long nextIndex, String snapshot) implements Message { }
-
-    /** {@code code}: not-active, unknown, finished (with the result as JSON in {@code body}), refused. */
-    record Detached(String auctionId, String code, String body) implements Message { }
 
     /** One command of a session, in order from sequence 1. {@code bytes}: its JSON, which becomes part of the log entry unchanged. */
     record Submit(Uid client, long session, long sequence, long lowestUnanswered, byte[] bytes) implements Carrier {
@@ -390,7 +323,7 @@ public sealed interface Message {
         @Override public Delivered withBytes(byte[] b) { return new Delivered(firstIndex, count, timeMs, b); }
     }
 
-    /** A participant has delivered up to {@code index}; lets the active keep a finished group no longer than needed. */
+    /** A participant has delivered up to {@code index}; lets the leader keep a finished group no longer than needed. */
     record DeliveredUpTo(long index) implements Message { }
 
     /** Something a person should know and that is no answer: paused, resumed, reconnecting. */
@@ -433,6 +366,16 @@ public sealed interface Message {
     record Fault(long requestId, PeerId target, String fault, long forMs, List<Uid> peers, int percent, long delayMs) implements Message {
         public Fault(long requestId, PeerId target, String fault, long forMs) {
             this(requestId, target, fault, forMs, List.of(), 0, 0);
+        }
+
+        @Override
+        public boolean needsSignature() {
+            return true;
+        }
+
+        @Override
+        public Message refusal(String sentence) {
+            return new FaultReply(requestId, false, sentence);
         }
     }
 

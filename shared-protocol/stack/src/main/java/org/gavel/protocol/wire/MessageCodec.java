@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -30,7 +31,7 @@ import java.util.Map;
  * Not thread-safe: one per host.
  */
 public final class MessageCodec {
-    /** The largest frame: the snapshot of a sale with the most lots and bidders and the longest names, which is JSON within JSON. The largest body of a log entry is smaller. */
+    /** The largest frame: it holds the application's largest snapshot, as JSON within JSON. The largest body of a log entry is smaller. */
     public static final int MESSAGE_BYTES_MAX = 5 << 20;
     private static final int PREFIX_BYTES = 1 + 8 + 4;
     private static final int COMPRESSED = Integer.MIN_VALUE;
@@ -40,7 +41,7 @@ public final class MessageCodec {
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
     private final RecentJson recent = new RecentJson();
-    private final Map<MessageType, TypeAdapter<Message>> adapters = new EnumMap<>(MessageType.class);
+    private final Map<WireType, TypeAdapter<Message>> adapters = new LinkedHashMap<>();
 
     /**
      * The frame of a message. It may be longer than {@link #MESSAGE_BYTES_MAX}: who queues it judges that.
@@ -53,7 +54,7 @@ public final class MessageCodec {
         if (isCompressed) {
             carried = Compression.compress(carried, "");
         }
-        MessageType type = message.type();
+        WireType type = message.wireType();
         byte[] fields = NumberFields.countOf(type) > 0 ? bytes(NumberFields.of(message)) : json(message);
         byte[] frame = new byte[PREFIX_BYTES + fields.length + carried.length];
         frame[0] = (byte) type.code();
@@ -73,7 +74,7 @@ public final class MessageCodec {
         if (length < PREFIX_BYTES || length > MESSAGE_BYTES_MAX) {
             throw new MalformedException("a message of " + length + " bytes");
         }
-        MessageType type = MessageType.ofCode(from[offset]);
+        WireType type = WireTypes.ofCode(from[offset]);
         if (type == null) {
             throw new MalformedException("unknown message type " + (from[offset] & 255));
         }
@@ -85,7 +86,7 @@ public final class MessageCodec {
             throw new MalformedException(type + " claims " + fieldsLength + " bytes of fields in " + length);
         }
         int fields = offset + PREFIX_BYTES;
-        Message message = asNumbers ? NumberFields.message(type, numbers(from, fields, fieldsLength)) : ofJson(type, from, fields, fieldsLength);
+        Message message = asNumbers ? NumberFields.message((MessageType) type, numbers(from, fields, fieldsLength)) : ofJson(type, from, fields, fieldsLength);
         int carried = fields + fieldsLength;
         int end = offset + length;
         if (message instanceof Message.Carrier carrier) {
@@ -129,7 +130,7 @@ public final class MessageCodec {
         return numbers;
     }
 
-    private Message ofJson(MessageType type, byte[] from, int offset, int length) throws MalformedException {
+    private Message ofJson(WireType type, byte[] from, int offset, int length) throws MalformedException {
         Message message = recent.known(type, from, offset, length);
         if (message == null) {
             message = parse(type, from, offset, length);
@@ -141,13 +142,13 @@ public final class MessageCodec {
     private byte[] json(Message message) {
         byte[] json = recent.written(message);
         if (json == null) {
-            json = adapter(message.type()).toJson(message).getBytes(StandardCharsets.UTF_8);
+            json = adapter(message.wireType()).toJson(message).getBytes(StandardCharsets.UTF_8);
             recent.wrote(message, json);
         }
         return json;
     }
 
-    private Message parse(MessageType type, byte[] from, int offset, int length) throws MalformedException {
+    private Message parse(WireType type, byte[] from, int offset, int length) throws MalformedException {
         try {
             String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(from, offset, length)).toString();
             JsonReader reader = new JsonReader(new StringReader(text));
@@ -165,7 +166,7 @@ public final class MessageCodec {
     }
 
     @SuppressWarnings("unchecked")
-    private TypeAdapter<Message> adapter(MessageType type) {
+    private TypeAdapter<Message> adapter(WireType type) {
         return adapters.computeIfAbsent(type, t -> (TypeAdapter<Message>) GSON.getAdapter(t.record()));
     }
 }

@@ -6,11 +6,11 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 
 /**
- * Encodes the message types that are sent for every bid or heartbeat, to every watcher, or at the height of a failover.
+ * Encodes the message types that are sent for every command or heartbeat, to every watcher, or at the height of a failover.
  * Their fields are all numbers and are sent in binary, in the order of their record's components, except that a
  * heartbeat's members come last, and that those for watchers leave out zeros at their end.
  */
-final class NumberFields {
+public final class NumberFields {
     /** The number of fields that precede a heartbeat's members. */
     private static final int HEARTBEAT_NUMBERS = 8;
 
@@ -21,8 +21,8 @@ final class NumberFields {
     /**
      * Returns the number of fields of this type (the minimum where that varies), or 0 if the type is encoded as JSON.
      */
-    static int countOf(MessageType type) {
-        return switch (type) {
+    public static int countOf(WireType wireType) {
+        return !(wireType instanceof MessageType type) ? 0 : switch (type) {
             case TOOK_OVER, STATUS, TRACES -> 1;
             case HELD, DELIVERED -> 3;
             case SUBMIT -> 4;

@@ -2,6 +2,7 @@ package org.gavel.protocol.wire;
 
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.CRC32;
 
@@ -15,15 +16,15 @@ final class RecentJson {
     static final int SLOTS = 64;
     static final int JSON_BYTES_MAX = 1_024;
 
-    private record Read(MessageType type, byte[] json, Message message) { }
+    private record Read(WireType type, byte[] json, Message message) { }
 
     private record Written(Message message, byte[] json) { }
 
     private final Read[] read = new Read[SLOTS];
-    private final Map<MessageType, Written> written = new EnumMap<>(MessageType.class);
+    private final Map<WireType, Written> written = new LinkedHashMap<>();
 
     /** The message of from[offset..offset+length), or null if it was not read of late. */
-    Message known(MessageType type, byte[] from, int offset, int length) {
+    Message known(WireType type, byte[] from, int offset, int length) {
         if (length > JSON_BYTES_MAX) {
             return null;
         }
@@ -32,7 +33,7 @@ final class RecentJson {
         return same ? slot.message : null;
     }
 
-    void remember(MessageType type, byte[] from, int offset, int length, Message message) {
+    void remember(WireType type, byte[] from, int offset, int length, Message message) {
         if (length <= JSON_BYTES_MAX) {
             read[slot(type, from, offset, length)] = new Read(type, Arrays.copyOfRange(from, offset, offset + length), message);
         }
@@ -40,17 +41,17 @@ final class RecentJson {
 
     /** The JSON of the last message of this type if that was equal, or null. Carried bytes are no part of it, so those who carry any are not asked for. */
     byte[] written(Message message) {
-        Written last = message instanceof Message.Carrier ? null : written.get(message.type());
+        Written last = message instanceof Message.Carrier ? null : written.get(message.wireType());
         return last != null && (last.message == message || last.message.equals(message)) ? last.json : null;
     }
 
     void wrote(Message message, byte[] json) {
         if (json.length <= JSON_BYTES_MAX && !(message instanceof Message.Carrier)) {
-            written.put(message.type(), new Written(message, json));
+            written.put(message.wireType(), new Written(message, json));
         }
     }
 
-    private static int slot(MessageType type, byte[] from, int offset, int length) {
+    private static int slot(WireType type, byte[] from, int offset, int length) {
         CRC32 hash = new CRC32();
         hash.update(from, offset, length);
         return (int) hash.getValue() + type.code() & SLOTS - 1;

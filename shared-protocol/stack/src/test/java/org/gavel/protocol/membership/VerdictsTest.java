@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.gavel.protocol.context.RingSettings;
 import org.gavel.protocol.context.NodeContext;
-import org.gavel.protocol.context.NodeSettings;
 import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.heartbeat.DetectorListener;
 import org.gavel.protocol.heartbeat.FailureDetector;
@@ -46,7 +46,7 @@ class VerdictsTest {
             host = network.newHost(name);
             ref = new NodeRef(new Uid(uid), 100, host.address(), name, ProcessIdentity.UNKNOWN);
             LinkLayer links = new LinkLayer(host, ref, "gavel", this);
-            FailureDetector detector = new FailureDetector(ref, host, links, this, new HeartbeatSettings(NodeSettings.HEARTBEAT_MS, true));
+            FailureDetector detector = new FailureDetector(ref, host, links, this, new HeartbeatSettings(RingSettings.HEARTBEAT_MS, true));
             verdicts = new Verdicts(new NodeContext(null, ref, host, links, detector, refusal -> { }), links, Runnable::run, verdict -> heard.add(verdict.dead().name()), VerdictWatcher.NOBODY);
             host.start(links);
         }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
  * Checks that replicas outside the fastest quorum receive closely spaced entries in one batch (protocol.md section 9).
  */
 class AppendBatchingTest {
-    private static final GroupSettings SETTINGS = GroupSettings.ofAuctions();
+    private static final GroupSettings SETTINGS = GroupSettings.ofStreams(4 << 10);
 
     private final TestCluster cluster = TestCluster.of(new TestCluster(1, SETTINGS, true), 4, 1, 2, 3);
     private final TestNode leader = cluster.node(4);

@@ -8,8 +8,8 @@ import org.gavel.protocol.wire.LogEntry;
 import org.junit.jupiter.api.Test;
 
 class LazyOutcomeTest {
-    private final SessionTable follower = new SessionTable(GroupSettings.ofAuctions());
-    private final SessionTable leader = new SessionTable(GroupSettings.ofAuctions());
+    private final SessionTable follower = new SessionTable(GroupSettings.ofStreams(4 << 10));
+    private final SessionTable leader = new SessionTable(GroupSettings.ofStreams(4 << 10));
     private int encodings;
 
     @Test

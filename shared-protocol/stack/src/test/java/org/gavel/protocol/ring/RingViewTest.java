@@ -67,9 +67,4 @@ class RingViewTest {
         json.getAsJsonArray("members").add(json.getAsJsonArray("members").get(0));
         assertThatThrownBy(() -> RingView.fromJson(JsonFields.of(json, "it"))).isInstanceOf(MalformedException.class).hasMessageContaining("twice");
     }
-
-    @Test
-    void shouldNameDutiesAsPeopleReadThem() {
-        assertThat(List.of(Duty.values())).extracting(Duty::word).containsExactly("idle", "inm", "active", "follower");
-    }
 }

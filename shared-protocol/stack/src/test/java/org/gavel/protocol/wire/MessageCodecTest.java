@@ -14,18 +14,19 @@ import org.gavel.protocol.identity.ViewId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MessageCodecTest {
     private final MessageCodec codec = new MessageCodec();
 
-    private static byte[] frame(MessageType type, String json, byte[] carried) {
+    private static byte[] frame(WireType type, String json, byte[] carried) {
         byte[] text = json.getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(13 + text.length + carried.length).put((byte) type.code()).putLong(3).putInt(text.length).put(text)
                 .put(carried).array();
     }
 
-    private Message read(MessageType type, String json) throws MalformedException {
+    private Message read(WireType type, String json) throws MalformedException {
         byte[] frame = frame(type, json, new byte[0]);
         return codec.decode(frame, 0, frame.length).message();
     }
@@ -35,8 +36,8 @@ class MessageCodecTest {
     }
 
     @ParameterizedTest
-    @EnumSource(MessageType.class)
-    void shouldReadWhatItWroteForEveryType(MessageType type) throws MalformedException {
+    @MethodSource("org.gavel.protocol.wire.WireTypes#all")
+    void shouldReadWhatItWroteForEveryType(WireType type) throws MalformedException {
         SampleMessages samples = new SampleMessages(type.code());
         for (int i = 0; i < 50; i++) {
             Message message = samples.of(type);
@@ -53,9 +54,9 @@ class MessageCodecTest {
 
     @ParameterizedTest
     @EnumSource(value = MessageType.class, names = {"APPEND", "HELD", "SUBMIT", "DELIVERED", "HEARTBEAT"})
-    void shouldRefuseNumbersThatAreTooFewOrNotWhole(MessageType type) {
+    void shouldRefuseNumbersThatAreTooFewOrNotWhole(WireType type) {
         for (int bytes : new int[] {0, 16, 8 * NumberFields.countOf(type) - 8, 8 * NumberFields.countOf(type) + 1}) {
-            assertThatThrownBy(() -> read(type, "\0".repeat(bytes))).isInstanceOf(MalformedException.class).hasMessageStartingWith(type.name());
+            assertThatThrownBy(() -> read(type, "\0".repeat(bytes))).isInstanceOf(MalformedException.class).hasMessageStartingWith(type.toString());
         }
     }
 
@@ -97,9 +98,11 @@ class MessageCodecTest {
         assertThatThrownBy(() -> read(MessageType.PREPARE, json)).isInstanceOf(MalformedException.class).hasMessageStartingWith("PREPARE");
     }
 
+    record Indexes(List<Long> latestIndexes) { }
+
     @Test
     void shouldRefuseANullInAList() {
-        assertThatThrownBy(() -> ScalarJson.gson().fromJson("{\"latestIndexes\":[1,null]}", LogTail.class))
+        assertThatThrownBy(() -> ScalarJson.gson().fromJson("{\"latestIndexes\":[1,null]}", Indexes.class))
                 .isInstanceOf(JsonParseException.class).hasMessageContaining("latestIndexes");
     }
 

@@ -12,6 +12,7 @@ import org.gavel.protocol.auction.sale.SaleRecord;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.ring.NodeJson;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Acceptor;
@@ -118,8 +119,8 @@ public record DirectoryEntry(Assignment assignment, Group group, AuctionStage st
     }
 
     /** Builds the message that a node needs to serve this auction. Without acceptors, the node joins a running group. */
-    public Message.Assign toAssign(ViewId view, long managerEpoch, List<NodeRef> members, List<Acceptor> acceptors) {
-        return new Message.Assign(view, managerEpoch, auctionId(), members, acceptors, assignment.item().toJson().toString(), assignment.durationMs(),
+    public AuctionMessage.Assign toAssign(ViewId view, long managerEpoch, List<NodeRef> members, List<Acceptor> acceptors) {
+        return new AuctionMessage.Assign(view, managerEpoch, auctionId(), members, acceptors, assignment.item().toJson().toString(), assignment.durationMs(),
             assignment.seller(), assignment.sellerName());
     }
 

@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.ring.Duty;
+import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 

@@ -19,7 +19,7 @@ import org.gavel.protocol.client.requests.BackupStep.Outline;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
-import org.gavel.protocol.wire.RequestKind;
+import org.gavel.protocol.messages.RequestKind;
 
 /**
  * Reads a consistent snapshot of an event while it keeps running (rules.md).

@@ -20,8 +20,9 @@ import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.RequestKind;
 
 /** Asks every node of an event about its own copy. A broadcast finds those that no ring lists. */
 public final class CensusCalls {
@@ -73,7 +74,7 @@ public final class CensusCalls {
         return result;
     }
 
-    public void onReply(Message.Reply reply) {
+    public void onReply(AuctionMessage.Reply reply) {
         Round round = rounds.get(reply.requestId());
         if (round != null && reply.code().equals("ok")) {
             round.add(ReplyJson.read(reply.body(), CopyStatus.class));
@@ -91,7 +92,7 @@ public final class CensusCalls {
 
     /** One request to all nodes. */
     private final class Round {
-        private final Message.Request request = RequestKind.CENSUS.request(host.random(), bidder, "");
+        private final AuctionMessage.Request request = RequestKind.CENSUS.request(host.random(), bidder, "");
         private final Optional<ClusterStatus> cluster;
         private final Map<Uid, CopyStatus> copies = new TreeMap<>();
         private final Set<Address> otherVersions = new LinkedHashSet<>();

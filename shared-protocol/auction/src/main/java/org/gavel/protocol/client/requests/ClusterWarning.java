@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.Message;
 
@@ -40,14 +41,14 @@ public final class ClusterWarning {
         return current;
     }
 
-    void onReply(Message.LookupReply reply) {
+    void onReply(AuctionMessage.LookupReply reply) {
         if (!QuorumPreference.hasQuorum(reply) && !reply.view().isNone()) {
             withoutQuorum.put(reply.view().foundation(), new Sighting(reply.answerer(), host.nowMs()));
         }
     }
 
     /** Updates the warning when the client decides to use the ring that sent this reply. */
-    void onUsed(Message.LookupReply reply) {
+    void onUsed(AuctionMessage.LookupReply reply) {
         boolean quorum = QuorumPreference.hasQuorum(reply);
         boolean fromManager = quorum && reply.inm().sameStart(reply.answerer());
         if (reply.view().isNone() || quorum && !fromManager && current != null) {
@@ -66,7 +67,7 @@ public final class ClusterWarning {
         reported = current != null;
     }
 
-    private String causeFromReplies(Message.LookupReply used, boolean quorum) {
+    private String causeFromReplies(AuctionMessage.LookupReply used, boolean quorum) {
         withoutQuorum.remove(used.view().foundation());
         withoutQuorum.values().removeIf(sighting -> host.nowMs() - sighting.atMs() > QuorumPreference.RECENT_MS);
         return withoutQuorum.values().stream()

@@ -10,8 +10,9 @@ import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.RequestKind;
 
 /** Sends requests to single nodes, and matches their replies. A node that does not reply is not asked again. */
 public final class DirectCalls {
@@ -40,7 +41,7 @@ public final class DirectCalls {
         });
     }
 
-    public void onReply(Message.Reply reply) {
+    public void onReply(AuctionMessage.Reply reply) {
         CompletableFuture<String> answer = awaited.get(reply.requestId());
         if (answer != null) {
             switch (reply.code()) {

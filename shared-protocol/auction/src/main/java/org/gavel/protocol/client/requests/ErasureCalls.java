@@ -16,11 +16,12 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.ring.NodeJson;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.RequestKind;
 
 /** Asks the ring to erase names, and then asks each member whether it has rewritten its own logs. */
 public final class ErasureCalls {
@@ -89,7 +90,7 @@ public final class ErasureCalls {
         host.schedule(POLL_MS, () -> ask(poll, deadlineMs));
     }
 
-    public void onReply(PeerId from, Message.Reply reply) {
+    public void onReply(PeerId from, AuctionMessage.Reply reply) {
         Poll poll = polls.get(reply.requestId());
         if (poll != null && reply.body().equals(Long.toHexString(poll.id()))) {
             poll.confirmed().add(from.uid());

@@ -22,12 +22,12 @@ import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.ring.NodeJson;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Finds the node that has an auction's history. The ring either answers itself or names the auction's nodes. Later

@@ -13,8 +13,8 @@ import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.ItemQuery;
 import org.gavel.protocol.client.NewItem;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.wire.Json;
-import org.gavel.protocol.wire.RequestKind;
 
 /** Sends the requests that search and change the catalogue. Each change takes effect exactly once. */
 public final class ItemCalls {

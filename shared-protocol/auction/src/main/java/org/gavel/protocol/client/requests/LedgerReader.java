@@ -28,13 +28,13 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.ledger.SingleAuctions;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.money.Currencies;
 import org.gavel.protocol.money.TypedAmount;
 import org.gavel.protocol.notation.SaleTitles;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Assembles the ledger from the ring's entries and the results of the sales. It keeps the entries and the finished

@@ -22,8 +22,8 @@ import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.ledger.SaleAmendments;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.wire.Json;
-import org.gavel.protocol.wire.RequestKind;
 
 /** Sends the requests that change the ledger, or that change who may write to it. */
 public final class LedgerWriter {

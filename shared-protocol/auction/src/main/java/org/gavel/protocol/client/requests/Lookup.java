@@ -6,6 +6,7 @@ import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.Lateness;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -110,7 +111,7 @@ public final class Lookup {
     }
 
     private void ask() {
-        Message question = new Message.Lookup(requestId, auctionId);
+        Message question = new AuctionMessage.Lookup(requestId, auctionId);
         links.broadcast(Links.NODE_GROUP, question);
         if (unanswered >= SURVEY_FROM && known.get().isEmpty()) {
             host.survey();

@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 import org.gavel.protocol.client.NoClusterException;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.host.Host;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.wire.Json;
-import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Claims the client's name before its first command. In a secured cluster, a name belongs to the key that used it

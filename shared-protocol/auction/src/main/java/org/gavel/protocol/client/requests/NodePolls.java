@@ -12,8 +12,9 @@ import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Sends one request to every reachable node of the cluster, and collects the replies. Each node gets one request at a
@@ -83,7 +84,7 @@ public final class NodePolls {
                 });
     }
 
-    public void onReply(PeerId from, Message.Reply reply) {
+    public void onReply(PeerId from, AuctionMessage.Reply reply) {
         Poll poll = polls.get(reply.requestId());
         NodeInfo node = poll == null ? null : poll.awaited.remove(from);
         if (node != null) {

@@ -17,9 +17,9 @@ import org.gavel.protocol.client.NoClusterException;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Bidder;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.notation.Sellers;
 import org.gavel.protocol.wire.Json;
-import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Holds a clerk's command back until the ring has reserved the paddles that it brings into a sale. A guest who checks

@@ -2,6 +2,7 @@ package org.gavel.protocol.client.requests;
 
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.host.Host;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -36,11 +37,11 @@ final class QuorumPreference {
         searchMs = settings.timeoutMs() == 0 ? SEARCH_MS : Math.min(SEARCH_MS, settings.timeoutMs() / 4);
     }
 
-    static boolean hasQuorum(Message.LookupReply reply) {
+    static boolean hasQuorum(AuctionMessage.LookupReply reply) {
         return reply.inm() != null;
     }
 
-    void onReply(Message.LookupReply reply) {
+    void onReply(AuctionMessage.LookupReply reply) {
         long nowMs = host.nowMs();
         if (hasQuorum(reply)) {
             quorumReplyMs = nowMs;
@@ -60,7 +61,7 @@ final class QuorumPreference {
      * overloaded node answers old lookups, so a ring that had a quorum a moment ago gets the time of a search to show
      * it again.
      */
-    boolean isFromMinority(Message.LookupReply reply) {
+    boolean isFromMinority(AuctionMessage.LookupReply reply) {
         long nowMs = host.nowMs();
         return !hasQuorum(reply)
                 && (nowMs - bothSidesMs < RECENT_MS || trustsOwnRing() && nowMs - searchingSinceMs < searchMs);
@@ -77,7 +78,7 @@ final class QuorumPreference {
     }
 
     /** True if this reply has no quorum behind it, and a ring that has one has answered or may still answer. */
-    boolean mayFindBetterThan(Message.LookupReply reply) {
+    boolean mayFindBetterThan(AuctionMessage.LookupReply reply) {
         long nowMs = host.nowMs();
         boolean betterReplied = nowMs - quorumReplyMs < RECENT_MS
                 && quorumInstanceId != reply.view().foundation();

@@ -18,8 +18,8 @@ import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.identity.EpochGeneration;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.wire.Json;
-import org.gavel.protocol.wire.RequestKind;
 
 /** Finds the auctions that have lost their quorum, and continues them from a replica (protocol.md section 9). */
 public final class RecoveryCalls {

@@ -12,8 +12,8 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.view.LotInfoCache;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.RequestKind;
 
 /** Reads a sale that has no quorum from the replicas that still run. The result may lack the latest entries. */
 public final class ReplicaCalls {

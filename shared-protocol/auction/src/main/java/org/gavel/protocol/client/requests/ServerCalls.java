@@ -18,11 +18,12 @@ import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.wire.ClusterListing;
 import org.gavel.protocol.wire.Compression;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.RequestKind;
 import org.gavel.protocol.wire.Worded;
 
 /**
@@ -46,7 +47,7 @@ public final class ServerCalls {
     public static final long TURNED_AWAY_MS = 100;
     /** An error message names this many other clusters. */
     private static final int NAMED_MAX = 5;
-    /** For this long after a {@link Message.CrowdReply}, all polls go straight to its sender. It exceeds an app's longest interval. */
+    /** For this long after a {@link AuctionMessage.CrowdReply}, all polls go straight to its sender. It exceeds an app's longest interval. */
     private static final long CROWD_MS = 10_000;
 
     /** A reply names only a few nodes, so those of the latest replies are all kept as relays. */
@@ -63,7 +64,7 @@ public final class ServerCalls {
     /** Null if the latest answer named none, or if it has since failed to acknowledge. */
     private NodeRef lastInm;
     private long lastInmNamedMs;
-    /** The sender of the last reply to an app's poll if that was a {@link Message.CrowdReply}, or else null. */
+    /** The sender of the last reply to an app's poll if that was a {@link AuctionMessage.CrowdReply}, or else null. */
     private PeerId crowdedManager;
     private long crowdedAtMs;
     /** The manager that was named last, whatever has become of it. */
@@ -202,13 +203,13 @@ public final class ServerCalls {
      *
      * @param sinceMs when the question was asked first
      */
-    public boolean isOfAnotherRing(Message.LookupReply reply, long sinceMs) {
+    public boolean isOfAnotherRing(AuctionMessage.LookupReply reply, long sinceMs) {
         return foundation != 0 && !reply.view().isNone() && reply.view().foundation() != foundation
                 && host.nowMs() - Math.max(sinceMs, ownHeardMs) < OWN_RING_MS;
     }
 
     /** True if this reply must not choose the ring, as its sender has no quorum and another ring may have one. */
-    public boolean mayFindBetterThan(Message.LookupReply reply) {
+    public boolean mayFindBetterThan(AuctionMessage.LookupReply reply) {
         return !(isOfOwnRing(reply) && staysWithOwnRing()) && preference.mayFindBetterThan(reply);
     }
 
@@ -219,7 +220,7 @@ public final class ServerCalls {
     }
 
     /** An auction is followed in the ring of this reply. */
-    public void onUsed(Message.LookupReply reply) {
+    public void onUsed(AuctionMessage.LookupReply reply) {
         warning.onUsed(reply);
     }
 
@@ -227,12 +228,12 @@ public final class ServerCalls {
         return warning;
     }
 
-    public boolean isOfOwnRing(Message.LookupReply reply) {
+    public boolean isOfOwnRing(AuctionMessage.LookupReply reply) {
         return reply.view().foundation() == foundation;
     }
 
     /** Somebody answered where the cluster is. */
-    public void onCluster(Message.LookupReply reply) {
+    public void onCluster(AuctionMessage.LookupReply reply) {
         compatibleAtMs = host.nowMs();
         preference.onReply(reply);
         warning.onReply(reply);
@@ -306,9 +307,9 @@ public final class ServerCalls {
     }
 
     /** Handles a compressed reply. If it cannot be read, the request is repeated as after silence. */
-    public void onCrowdReply(PeerId from, Message.CrowdReply reply) {
+    public void onCrowdReply(PeerId from, AuctionMessage.CrowdReply reply) {
         try {
-            onReply(from, new Message.Reply(reply.requestId(), "ok", Compression.expand(reply.bytes())));
+            onReply(from, new AuctionMessage.Reply(reply.requestId(), "ok", Compression.expand(reply.bytes())));
         } catch (MalformedException e) {
             return;
         }
@@ -321,7 +322,7 @@ public final class ServerCalls {
         }
     }
 
-    public void onReply(PeerId from, Message.Reply reply) {
+    public void onReply(PeerId from, AuctionMessage.Reply reply) {
         compatibleAtMs = host.nowMs();
         lacksManager |= reply.code().equals("no-manager");
         Call call = calls.get(reply.requestId());
@@ -510,7 +511,7 @@ public final class ServerCalls {
         }
     }
 
-    private static List<NodeRef> serversOf(Message.LookupReply reply) {
+    private static List<NodeRef> serversOf(AuctionMessage.LookupReply reply) {
         Map<PeerId, NodeRef> servers = new LinkedHashMap<>();
         if (reply.inm() != null) {
             servers.put(reply.inm().peer(), reply.inm());

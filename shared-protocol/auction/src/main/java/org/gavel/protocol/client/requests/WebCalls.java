@@ -18,6 +18,7 @@ import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.GuestContacts;
@@ -30,7 +31,6 @@ import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.web.WebLimits;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
-import org.gavel.protocol.wire.RequestKind;
 
 /**
  * The calls that read and change the web directory. Reading, checking in and announcing are a web node's calls, so they

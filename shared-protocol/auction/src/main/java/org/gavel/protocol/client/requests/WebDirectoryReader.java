@@ -2,10 +2,10 @@ package org.gavel.protocol.client.requests;
 
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.Json;
-import org.gavel.protocol.wire.RequestKind;
 
 /**
  * Keeps a copy of the web directory, and asks the cluster only for what has changed. The copy goes back only if the

@@ -12,6 +12,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Message;
@@ -176,7 +177,7 @@ public final class Attachment {
 
     // ---------------------------------------------------------------- finding
 
-    public void onLookupReply(Message.LookupReply reply) {
+    public void onLookupReply(AuctionMessage.LookupReply reply) {
         if (isOfAnother(reply.group())) {
             onNamesake();
             return;
@@ -339,7 +340,7 @@ public final class Attachment {
         timers.set(Timer.ATTACH, ATTACH_MS);
         lookup.stop();
         context.links().send(active, group,
-                new Message.Attach(auctionId, context.settings().bidder(), context.settings().name(), owner.attachFrom()));
+                new AuctionMessage.Attach(auctionId, context.settings().bidder(), context.settings().name(), owner.attachFrom()));
     }
 
     void becomeAttached(NodeRef by, long itsGroup) {

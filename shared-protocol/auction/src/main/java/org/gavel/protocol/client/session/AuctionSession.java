@@ -22,6 +22,7 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.requests.ServerCalls;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.multicast.OrderedReceiver;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.LogEntry;
@@ -254,7 +255,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
         return replica.hasDiverged() || observer.needsSnapshot();
     }
 
-    public void onAttached(PeerId from, long group, Message.Attached attached) {
+    public void onAttached(PeerId from, long group, AuctionMessage.Attached attached) {
         if (isEnded() || attached.active() == null || !attached.active().peer().equals(from) || attachment.isOfAnother(group)) {
             return;
         }
@@ -308,7 +309,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
         joins.onAttached(snapshot);
     }
 
-    public void onDetached(PeerId from, Message.Detached detached) {
+    public void onDetached(PeerId from, AuctionMessage.Detached detached) {
         if (!attachment.isWith(from)) {
             return;
         }

@@ -5,7 +5,7 @@ import java.util.List;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.requests.ServerCalls;
-import org.gavel.protocol.wire.RequestKind;
+import org.gavel.protocol.messages.RequestKind;
 
 /**
  * Builds a session's join commands. A join to a sale of many lots carries the paddle that the ring allots to the bidder

@@ -32,6 +32,7 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.money.Money;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
@@ -332,7 +333,7 @@ class RelayedBidsTest {
         assertThat(GuestMemoryCodec.encode(guests).length()).isLessThan(500_000);
         NodeRef node = new NodeRef(NODE, 1, Address.NONE, "node", ProcessIdentity.UNKNOWN);
         Message attached =
-                new Message.Attached("fair-1", node, index, state.snapshot().toJson());
+                new AuctionMessage.Attached("fair-1", node, index, state.snapshot().toJson());
         assertThat(new MessageCodec().encode(1, attached).length).isLessThan(MessageCodec.MESSAGE_BYTES_MAX - 200_000);
         restoreFromBytes();
     }

@@ -16,7 +16,7 @@ import java.util.concurrent.ThreadLocalRandom;
 final class Journal implements AutoCloseable {
     /**
      * This much zero-filled space is preallocated at a time, because an fsync costs half as much if the file does not
-     * grow. The next write may wait for the zeroes, so a larger step would show in the latency of the slowest bids.
+     * grow. The next write may wait for the zeroes, so a larger step would show in the latency of the slowest commands.
      */
     static final int PREALLOCATED_BYTES = 256 << 10;
     /** Nothing is preallocated for larger writes, because writing their space twice would cost more than it saves. */

@@ -8,7 +8,7 @@
  * previous one.
  *
  * <p>One thread writes and fsyncs. Writes that queue up in the meantime share the next fsync (group commit), so many
- * concurrent bids need few fsyncs.
+ * concurrent commands need few fsyncs.
  *
  * <p>Every write starts with a marker that holds its own offset and proves that everything before it was fsynced. If no
  * marker follows an unreadable record, the write was torn: the process died during it and acknowledged none of it, so

@@ -50,7 +50,7 @@ final class Recorder {
         mix(nowNs);
         mix(((long) event.kind().hashCode() << 32) ^ event.sentence().hashCode() ^ host.place());
         if (recentMax > 0) {
-            note(nowNs, host.name() + " " + event.protocol() + " " + event.kind() + (event.group() == 0 ? "" : " in " + event.groupName())
+            note(nowNs, host.name() + " " + event.protocol() + " " + event.kind() + (event.group() == 0 ? "" : " in " + event.groupName("group"))
                 + (event.subject().isNobody() ? "" : " " + event.subject().shortForm()) + ": " + event.sentence());
         }
         listeners.forEach(listener -> listener.accept(event));

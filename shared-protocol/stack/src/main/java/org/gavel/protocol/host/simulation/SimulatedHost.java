@@ -363,6 +363,7 @@ public final class SimulatedHost implements Host, Executor {
         return network.processState(process, other);
     }
 
+    @Override
     public ProcessIdentity process() {
         return process;
     }

@@ -2,11 +2,11 @@ package org.gavel.protocol.host.udp;
 
 /**
  * Decides whether the event loop busy-polls briefly before it sleeps. Waking a sleeping core takes as long as
- * processing a bid, so the loop polls while datagrams arrive in quick succession. It never polls below about 5,000
+ * processing a command, so the loop polls while datagrams arrive in quick succession. It never polls below about 5,000
  * datagrams per second, or when the machine has other work.
  */
 final class Polling {
-    /** Polling through a whole fsync would nearly triple the processor time at 1,000 bids a second, for little gain. */
+    /** Polling through a whole fsync would nearly triple the processor time at 1,000 commands a second, for little gain. */
     static final long POLL_NS = 100_000;
     /** Polling starts after this many consecutive waits of at most twice the polling time. */
     static final int SHORT_WAITS = 8;

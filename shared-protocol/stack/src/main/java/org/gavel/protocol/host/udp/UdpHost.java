@@ -350,6 +350,7 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
         return LocalProcess.state(other);
     }
 
+    @Override
     public ProcessIdentity process() {
         return process;
     }

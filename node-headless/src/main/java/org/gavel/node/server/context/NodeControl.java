@@ -1,5 +1,6 @@
-package org.gavel.protocol.context;
+package org.gavel.node.server.context;
 
+import org.gavel.protocol.context.RingControl;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -7,7 +8,7 @@ import org.gavel.protocol.identity.Uid;
  * process exits or freezes. A program that offers no faults needs to implement only {@link #onRefused}.
  */
 @FunctionalInterface
-public interface NodeControl {
+public interface NodeControl extends RingControl {
     /** Terminates the process at once, without a graceful shutdown. */
     default void kill() {}
 
@@ -46,36 +47,13 @@ public interface NodeControl {
     /** Reports that the node holds an auction's replica and may have to take over, so that the program can warm up. */
     default void onReplicaAssigned() {}
 
-    /**
-     * Reports, once, that another node runs an incompatible version. This node stays a member and waits for the others.
-     */
-    default void onIncompatibleVersion(String sentence) {}
-
     /** Returns the ID of the computer in its event, or {@link Uid#NOBODY}. */
     default Uid computer() {
         return Uid.NOBODY;
     }
 
-    /** Terminates the process, which has stored all that its successor needs. An event's service starts it again. */
+    @Override
     default void restart(String reason) {
         kill();
     }
-
-    /**
-     * Reports that another node contradicts this one's committed log. If this method returns, the node starts over. A
-     * simulation in which no disk was rolled back has found a bug, and so the default is to throw.
-     */
-    default void onTwoHistories(RuntimeException contradiction) {
-        throw contradiction;
-    }
-
-    /**
-     * Reports that another process with this node's ID is running, and has the earlier claim. The process must exit.
-     */
-    default void onTwin(String sentence) {
-        onRefused(sentence);
-    }
-
-    /** Reports that the node cannot be admitted, because its ID or name is taken or its version is incompatible. */
-    void onRefused(String sentence);
 }

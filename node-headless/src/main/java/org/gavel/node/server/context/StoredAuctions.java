@@ -1,4 +1,4 @@
-package org.gavel.protocol.context;
+package org.gavel.node.server.context;
 
 import static org.gavel.protocol.context.PersistentState.SEPARATOR;
 import static org.gavel.protocol.context.PersistentState.hex;
@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.gavel.protocol.context.PersistentState;
 import org.gavel.protocol.host.Store;
+import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Envelope;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
@@ -29,7 +31,7 @@ public final class StoredAuctions {
     private static final String TIME = "time";
 
     /** Identifies a replica of an auction's log, together with the assignment that created it. */
-    public record Auction(long foundation, long number, long logId, Message.Assign terms) {}
+    public record Auction(long foundation, long number, long logId, AuctionMessage.Assign terms) {}
 
     private final Store store;
     private final PersistentState state;
@@ -38,6 +40,20 @@ public final class StoredAuctions {
     public StoredAuctions(Store store) {
         this.store = store;
         state = new PersistentState(store);
+    }
+
+    /** Returns true if a node could read all its stored facts, those of the ring and those of its auctions. */
+    public static boolean isReadable(Store store) {
+        try {
+            StoredAuctions served = new StoredAuctions(store);
+            for (Auction auction : served.load()) {
+                served.timeMs(auction);
+                served.timeEpoch(auction, 0);
+            }
+            return PersistentState.isReadable(store);
+        } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
+            return false;
+        }
     }
 
     private static String key(String kind, int slot) {
@@ -62,7 +78,7 @@ public final class StoredAuctions {
         return slotOfGroup.size() >= SLOTS;
     }
 
-    public void enter(long foundation, long number, long logId, Message.Assign terms) {
+    public void enter(long foundation, long number, long logId, AuctionMessage.Assign terms) {
         int slot = IntStream.range(0, SLOTS)
                 .filter(free -> !slotOfGroup.containsValue(free))
                 .findFirst()
@@ -135,7 +151,7 @@ public final class StoredAuctions {
             byte[] frame = Base64.getDecoder().decode(parts[2]);
             Envelope envelope = new MessageCodec().decode(frame, 0, frame.length);
             return new Auction(
-                    number(parts[0]), envelope.group(), number(parts[1]), (Message.Assign) envelope.message());
+                    number(parts[0]), envelope.group(), number(parts[1]), (AuctionMessage.Assign) envelope.message());
         } catch (MalformedException | IndexOutOfBoundsException | ClassCastException e) {
             throw new IllegalArgumentException(
                     "cannot read this node's stored auction assignment: " + e.getMessage(), e);

@@ -1,4 +1,4 @@
-package org.gavel.protocol.ring;
+package org.gavel.protocol.monitor;
 
 import org.gavel.protocol.wire.Worded;
 

@@ -1,8 +1,9 @@
-package org.gavel.protocol.wire;
+package org.gavel.protocol.messages;
 
 import java.util.List;
 import java.util.OptionalLong;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.OrNull;
 
 /**
  * What a replica has stored after the last entry that it knows to be committed.

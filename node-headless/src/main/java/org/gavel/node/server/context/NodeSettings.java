@@ -1,5 +1,7 @@
-package org.gavel.protocol.context;
+package org.gavel.node.server.context;
 
+import org.gavel.protocol.context.MembershipPolicy;
+import org.gavel.protocol.context.RingSettings;
 import org.gavel.protocol.heartbeat.HeartbeatSettings;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
@@ -25,7 +27,7 @@ import org.gavel.protocol.identity.Uid;
 public record NodeSettings(String cluster, Uid uid, long incarnation, String name, ProcessIdentity process, long heartbeatMs,
                            int minFollowers, int founders, long extendWindowMs, boolean allowFaults, boolean crashHints,
                            boolean bootstraps, String eventTitle, boolean fixedVoters) {
-    public static final long HEARTBEAT_MS = 2_000;
+    public static final long HEARTBEAT_MS = RingSettings.HEARTBEAT_MS;
     public static final int MIN_FOLLOWERS = 2;
     public static final int FOUNDERS = 3;
 
@@ -35,9 +37,9 @@ public record NodeSettings(String cluster, Uid uid, long incarnation, String nam
         this(cluster, uid, incarnation, name, process, heartbeatMs, minFollowers, founders, extendWindowMs, allowFaults, crashHints, true, null, false);
     }
 
-    /** Returns the failure timeouts that follow from the heartbeat period. */
-    public HeartbeatSettings timeouts() {
-        return HeartbeatSettings.DEFAULT.withPeriodMs(heartbeatMs).withCrashHints(crashHints);
+    /** Returns the settings that the protocol stack needs. */
+    public RingSettings ring() {
+        return new RingSettings(cluster, uid, incarnation, name, process, heartbeatMs, crashHints, bootstraps, policy());
     }
 
     public MembershipPolicy policy() {

@@ -1,13 +1,14 @@
-package org.gavel.protocol.wire;
+package org.gavel.protocol.messages;
 
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.Message;
 
 /**
- * The kinds of {@link Message.Request}, and how clients, links and nodes treat each (protocol.md section 8). A kind
+ * The kinds of {@link AuctionMessage.Request}, and how clients, links and nodes treat each (protocol.md section 8). A kind
  * without traits is a change, which the manager carries out if it has a quorum.
  */
 public enum RequestKind {
@@ -94,13 +95,13 @@ public enum RequestKind {
     }
 
     /** Returns the kind of a request, which is {@link #UNKNOWN} if this version does not know its name. */
-    public static RequestKind of(Message.Request request) {
+    public static RequestKind of(AuctionMessage.Request request) {
         return BY_WIRE_NAME.getOrDefault(request.kind(), UNKNOWN);
     }
 
     /** Returns a request of this kind, whose argument is JSON. */
-    public Message.Request request(long requestId, Uid client, String argument) {
-        return new Message.Request(requestId, client, wireName, argument);
+    public AuctionMessage.Request request(long requestId, Uid client, String argument) {
+        return new AuctionMessage.Request(requestId, client, wireName, argument);
     }
 
     public String wireName() {

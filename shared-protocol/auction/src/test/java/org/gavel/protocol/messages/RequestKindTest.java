@@ -1,4 +1,4 @@
-package org.gavel.protocol.wire;
+package org.gavel.protocol.messages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
 
 class RequestKindTest {
@@ -22,7 +23,7 @@ class RequestKindTest {
         for (RequestKind kind : RequestKind.values()) {
             assertThat(RequestKind.of(kind.request(1, Uid.NOBODY, "{}"))).isEqualTo(kind);
         }
-        assertThat(RequestKind.of(new Message.Request(1, Uid.NOBODY, "FORGET", "{}")))
+        assertThat(RequestKind.of(new AuctionMessage.Request(1, Uid.NOBODY, "FORGET", "{}")))
                 .isEqualTo(RequestKind.UNKNOWN);
     }
 

@@ -1,4 +1,4 @@
-package org.gavel.node.server.account;
+package org.gavel.node.server.context;
 
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
@@ -21,6 +21,6 @@ public final class Strays {
 
     public void drop(NodeRef sender, long group, Message message, String why) {
         count++;
-        context.trace("auction", TraceKind.DROPPED, group, sender.uid(), "dropped " + message.type() + " from " + sender + ": " + why);
+        context.trace("auction", TraceKind.DROPPED, group, sender.uid(), "dropped " + message.wireType() + " from " + sender + ": " + why);
     }
 }
