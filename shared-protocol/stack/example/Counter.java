@@ -36,7 +36,8 @@ public class Counter implements Replicated {
         }
         // The host has the sockets, the timers and the one thread on which all protocols run.
         UdpHost host = UdpHost.open(UdpHostSettings.of(BindAddress.resolve("loopback"), DISCOVERY_PORT));
-        RingMember<Counter> member = new RingMember<>(host, "counter", Long.parseLong(args[1]), args[0], Counter::new, Counter::stop);
+        RingMember<Counter> member =
+                new RingMember<>(host, "counter", Long.parseLong(args[1]), args[0], Counter::new, Counter::stop);
         member.onChange(Counter::show);
         host.start(member.receiver()).execute(member::start);
 

@@ -12,7 +12,6 @@ import org.gavel.protocol.monitor.AuctionTraceKind;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.trace.TraceEvent;
-import org.gavel.protocol.trace.TraceKind;
 
 /**
  * Produces a node's status lines for the terminal, one for each change. A state that does not last from one poll to the

@@ -77,7 +77,8 @@ record AuctionGroups(Auctions auctions, Membership membership, LookupHandler loo
     public void onMessage(Origin from, Message message) {
         if (message instanceof Message.Over over) {
             auctions.onOver(from.node(), from.group(), over, membership.isReplaced());
-        } else if (!(message instanceof AuctionMessage.Attach && lookups.answerAttachWithResult(from.node(), from.group()))) {
+        } else if (!(message instanceof AuctionMessage.Attach
+                && lookups.answerAttachWithResult(from.node(), from.group()))) {
             auctions.onMessage(from.peer(), from.node(), from.group(), message);
         }
     }

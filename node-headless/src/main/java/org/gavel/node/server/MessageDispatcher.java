@@ -55,7 +55,9 @@ final class MessageDispatcher {
 
         // Between the manager and the nodes of an auction
         router.on(AuctionMessage.Assign.class, (from, assign) -> auctions.onAssign(from.node(), from.group(), assign));
-        router.on(AuctionMessage.Recover.class, (from, recover) -> auctions.onRecover(from.node(), from.group(), recover));
+        router.on(
+                AuctionMessage.Recover.class,
+                (from, recover) -> auctions.onRecover(from.node(), from.group(), recover));
         router.onManager(AuctionMessage.AssignReply.class, (from, reply) -> current.auctionManager()
                 .onAssignReply(from.node(), reply));
         router.onManager(AuctionMessage.ActiveReport.class, this::onActiveReport);
@@ -69,14 +71,16 @@ final class MessageDispatcher {
         router.on(AuctionMessage.Lookup.class, (from, lookup) -> lookups.onLookup(from.node(), lookup));
         router.on(AuctionMessage.LookupReply.class, (from, reply) -> lookups.onLookupReply(reply));
         router.on(AuctionMessage.LookupReply.class, (from, reply) -> auctions.onActiveNamed(reply));
-        router.on(AuctionMessage.Request.class, (from, request) -> api.requests().onRequest(from.node(), request));
+        router.on(
+                AuctionMessage.Request.class, (from, request) -> api.requests().onRequest(from.node(), request));
         router.on(Message.Fault.class, (from, fault) -> api.faults().onFault(from.node(), fault));
         router.on(Message.KeptDown.class, (from, news) -> health.keptDown().onKeptDown(news));
         router.on(Message.FaultSurvey.class, (from, survey) -> api.faults()
                 .onSurvey(from.node(), survey, health.keptDown()));
         router.on(Message.Subscribe.class, (from, subscribe) -> api.status().onSubscribe(from.node(), subscribe));
         router.on(Message.Recall.class, (from, recall) -> api.watchers().recall(from.node(), recall));
-        router.on(AuctionMessage.CopyReport.class, (from, report) -> api.replicas().onReport(from.node(), report));
+        router.on(AuctionMessage.CopyReport.class, (from, report) -> api.replicas()
+                .onReport(from.node(), report));
     }
 
     /**

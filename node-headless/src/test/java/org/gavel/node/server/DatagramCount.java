@@ -7,7 +7,6 @@ import java.util.TreeMap;
 import org.gavel.protocol.host.simulation.Sent;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.wire.DatagramHeader;
-import org.gavel.protocol.wire.MessageType;
 import org.gavel.protocol.wire.WireType;
 import org.gavel.protocol.wire.WireTypes;
 

@@ -16,7 +16,6 @@ import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.membership.Membership;
 import org.gavel.protocol.messages.AuctionMessage;
-import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

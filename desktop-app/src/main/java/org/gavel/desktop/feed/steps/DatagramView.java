@@ -8,7 +8,6 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.wire.DatagramHeader;
 import org.gavel.protocol.wire.Envelope;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.MessageType;
 import org.gavel.protocol.wire.WireType;
 
 /**

@@ -7,7 +7,6 @@ import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.DatagramHeader;
-import org.gavel.protocol.wire.MessageType;
 import org.gavel.protocol.wire.WireType;
 import org.gavel.protocol.wire.WireTypes;
 

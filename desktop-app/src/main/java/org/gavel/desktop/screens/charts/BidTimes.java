@@ -24,7 +24,8 @@ final class BidTimes {
 
     void addAll(List<TraceEvent> events) {
         for (TraceEvent event : events) {
-            if (TracedCommit.of(event).bid() != null && TracedCommit.of(event).bid().accepted()) {
+            if (TracedCommit.of(event).bid() != null
+                    && TracedCommit.of(event).bid().accepted()) {
                 add(event.atMs());
             }
         }

@@ -23,7 +23,6 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.TracedCommit;
 import org.gavel.protocol.trace.TraceEvent;
-import org.gavel.protocol.trace.TraceEvent.Entry;
 import org.gavel.protocol.wire.Succession;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import org.gavel.node.server.context.StoredAuctions;
 import org.gavel.node.text.SystemText;
-import org.gavel.protocol.context.PersistentState;
 import org.gavel.protocol.context.StoredDoubt;
 import org.gavel.protocol.host.disk.Checkpoint;
 import org.gavel.protocol.host.disk.FileStore;

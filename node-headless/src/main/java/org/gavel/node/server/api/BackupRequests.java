@@ -22,7 +22,6 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.membership.Membership;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.replication.ReplicatedGroup;
-import org.gavel.protocol.wire.Message;
 
 /** Gives an event's staff the state of the groups that this node leads, for a backup (rules.md). */
 final class BackupRequests {

@@ -38,7 +38,6 @@ import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.Message;
 
 /**
  * Builds the JSON replies to {@code list} and {@code status} from the ring's state and the auctions' latest reports.

@@ -39,7 +39,6 @@ import org.gavel.protocol.seal.Operators;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.Message;
 
 /** Answers clients' questions about the history of an auction, from its replica or from the ring's archive. */
 final class HistoryRequests {

@@ -25,7 +25,6 @@ import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.Message;
 
 /** Validates the requests that change items, passes them to the manager's catalogue, and replies with its answer. */
 final class ItemRequests {

@@ -6,7 +6,6 @@ import java.util.List;
 import org.gavel.protocol.client.UnconfirmedBids;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.messages.LogTail;
-import org.gavel.protocol.wire.Message;
 
 /**
  * What the reachable replicas of a paused auction know about its bids.

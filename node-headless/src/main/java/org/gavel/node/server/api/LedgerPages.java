@@ -12,7 +12,6 @@ import org.gavel.protocol.client.requests.LedgerPage;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.web.EventField;
-import org.gavel.protocol.wire.Message;
 
 /** Builds the replies to {@code ledger} requests, which contain only the entries that the client lacks. */
 final class LedgerPages {

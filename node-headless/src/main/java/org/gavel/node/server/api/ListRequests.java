@@ -101,7 +101,8 @@ final class ListRequests {
         return limited;
     }
 
-    private void onFailure(NodeRef client, AuctionMessage.Request request, Catalogue catalogue, CatalogueException failure) {
+    private void onFailure(
+            NodeRef client, AuctionMessage.Request request, Catalogue catalogue, CatalogueException failure) {
         if (failure.isRefusal()) {
             reply(client, request, ReplyCode.REFUSED, failure.getMessage());
             return;

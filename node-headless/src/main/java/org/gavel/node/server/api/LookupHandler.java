@@ -19,7 +19,6 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.FailureCause;
-import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.Worded;
 
 /**

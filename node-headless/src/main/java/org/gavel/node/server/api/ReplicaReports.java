@@ -27,7 +27,6 @@ import org.gavel.protocol.replication.GroupReport;
 import org.gavel.protocol.replication.Replicas;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.Message;
 
 /**
  * Collects what the reachable replicas report about their auctions while machines are missing. The reports are only

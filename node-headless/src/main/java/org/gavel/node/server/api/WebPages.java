@@ -10,7 +10,6 @@ import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.Message;
 
 /** Answers {@code web} requests from this node's replica of the ring, so that phones work while there is no manager. */
 final class WebPages {

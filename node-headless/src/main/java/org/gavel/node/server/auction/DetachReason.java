@@ -1,7 +1,6 @@
 package org.gavel.node.server.auction;
 
 import org.gavel.protocol.messages.AuctionMessage;
-import org.gavel.protocol.wire.Message;
 
 /** Why a node stops serving a client, or will not start to. */
 enum DetachReason {

@@ -18,7 +18,6 @@ import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.replication.Configuration;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.Acceptor;
-import org.gavel.protocol.wire.Message;
 
 /**
  * Keeps the auctioneer's group at three followers (protocol.md section 9). It records lost members, asks the manager
@@ -297,7 +296,10 @@ final class FollowerReplacement implements Staffing {
         boolean assignedNodeUnused = directory.assignedNodes().stream().anyMatch(n -> !working.contains(n.uid()));
         if (manager != null && (working.size() < AuctionGroup.MEMBERS || learnerBehind || assignedNodeUnused)) {
             context.links()
-                    .send(manager, number, new AuctionMessage.NeedMember(auctionId, log.epoch(), working, List.copyOf(lost)));
+                    .send(
+                            manager,
+                            number,
+                            new AuctionMessage.NeedMember(auctionId, log.epoch(), working, List.copyOf(lost)));
         }
     }
 

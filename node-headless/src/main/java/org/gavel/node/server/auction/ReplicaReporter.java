@@ -16,7 +16,6 @@ import org.gavel.protocol.monitor.Accounting;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.replication.GroupReport;
 import org.gavel.protocol.trace.TraceJson;
-import org.gavel.protocol.wire.Message;
 
 /** Reports what this node's replica of an auction believes, and how the auction stands in it. */
 public final class ReplicaReporter {

@@ -6,7 +6,6 @@ import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.messages.AuctionMessage;
-import org.gavel.protocol.wire.Message;
 
 /**
  * Sends an auction's result to the manager until the ring has committed it (protocol.md section 9, finish). The

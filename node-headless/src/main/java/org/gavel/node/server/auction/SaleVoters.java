@@ -16,7 +16,6 @@ import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.replication.Configuration;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.wire.Acceptor;
-import org.gavel.protocol.wire.Message;
 
 /**
  * Gives a sale the same voters as its event (rules.md). A silent voter keeps its place. A new one, or one that has lost

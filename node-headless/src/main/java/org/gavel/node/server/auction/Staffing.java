@@ -5,7 +5,6 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.messages.AuctionMessage;
-import org.gavel.protocol.wire.Message;
 
 /** Decides, on the auctioneer, which nodes follow the auction and which of them are acceptors. */
 sealed interface Staffing permits FollowerReplacement, SaleVoters {

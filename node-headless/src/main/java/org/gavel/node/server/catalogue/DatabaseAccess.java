@@ -8,7 +8,6 @@ import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.AuctionTraceKind;
-import org.gavel.protocol.trace.TraceKind;
 
 /** The manager's access to the external catalogue's database, and what it knows about the database's health. */
 final class DatabaseAccess {

@@ -15,7 +15,6 @@ import org.gavel.node.server.state.items.ItemCommand;
 import org.gavel.node.server.state.items.Obligation;
 import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.monitor.AuctionTraceKind;
-import org.gavel.protocol.trace.TraceKind;
 
 /**
  * Carries out the results, revisions and releases that the ring has committed. Each is repeated until the database
@@ -100,7 +99,8 @@ final class ObligationWriter {
         boolean conflict = status == ItemStore.Status.SOLD;
         if (conflict) {
             database.trace(
-                    AuctionTraceKind.CATALOGUE_CONFLICT, "the database has another result for the item of " + auctionId);
+                    AuctionTraceKind.CATALOGUE_CONFLICT,
+                    "the database has another result for the item of " + auctionId);
         }
         ring.group().propose(new ItemCommand.Discharge(auctionId, conflict, obligation.revision()).toBytes(), 0);
         writeNext();

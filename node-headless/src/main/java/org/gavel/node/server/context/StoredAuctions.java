@@ -16,7 +16,6 @@ import org.gavel.protocol.host.Store;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Envelope;
 import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
 
 /**

@@ -29,7 +29,6 @@ import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.Message;
 
 /**
  * What the manager does for the auction house (protocol.md section 8). It constructs the services, and passes them the
@@ -60,7 +59,12 @@ public final class AuctionManager implements ManagerDuties {
      * @param items the catalogue of a new ring
      * @param database the way to an external catalogue, or null
      */
-    public AuctionManager(NodeContext context, NodeSettings settings, RingGroup<RingState> ring, List<Item> items, StoreExecutor database) {
+    public AuctionManager(
+            NodeContext context,
+            NodeSettings settings,
+            RingGroup<RingState> ring,
+            List<Item> items,
+            StoreExecutor database) {
         this.context = context;
         this.ring = ring;
         setup = new RingSetup(context, settings.founders(), ring, items, database != null);

@@ -18,7 +18,6 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.ring.RingView;
-import org.gavel.protocol.wire.Message;
 
 /** Ends auctions in the ring's log: it records their results, frees their nodes, and releases their items. */
 public final class AuctionSettlement {

@@ -10,7 +10,6 @@ import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
-import org.gavel.protocol.wire.Message;
 
 /** Holds what the auctioneers have reported to this manager. A new manager starts without any of it. */
 public final class AuctioneerReports {

@@ -19,7 +19,6 @@ import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.web.EventProfile;
-import org.gavel.protocol.wire.Message;
 
 /**
  * Staffs a hosted event (rules.md). The event's profile decides who votes, in the ring and in every sale, so silence

@@ -2,7 +2,6 @@ package org.gavel.node.server.manager;
 
 import org.gavel.node.server.context.NodeSummary;
 import org.gavel.node.server.state.RingState;
-import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.membership.RingGroup;
 

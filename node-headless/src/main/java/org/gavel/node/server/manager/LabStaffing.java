@@ -17,7 +17,6 @@ import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.trace.TraceKind;
-import org.gavel.protocol.wire.Message;
 
 /**
  * Staffs a lab (protocol.md sections 6, 8 and 9). Any node may join, a dead one is evicted, and auctions get idle
@@ -51,7 +50,8 @@ final class LabStaffing implements RingStaffing {
     private long steppedDownMs = Long.MIN_VALUE / 2;
 
     LabStaffing(
-            NodeContext context, NodeSettings settings,
+            NodeContext context,
+            NodeSettings settings,
             RingGroup<RingState> ring,
             BooleanSupplier isStarting,
             IdleNodes idle,

@@ -23,7 +23,6 @@ import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.Message;
 
 /** Handles the requests that change the event's ledger, its clerks and its paddles. */
 public final class LedgerService {

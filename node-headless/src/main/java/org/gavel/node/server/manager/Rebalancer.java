@@ -14,7 +14,6 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.trace.TraceKind;
-import org.gavel.protocol.wire.Message;
 
 /**
  * Moves a follower to another machine when that lets its auction survive the loss of any one (protocol.md section 9).

@@ -14,7 +14,6 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
-import org.gavel.protocol.wire.Message;
 
 /**
  * Continues an auction from one replica after a permanent loss of quorum (protocol.md section 9). The ring records that
@@ -108,7 +107,7 @@ public final class RecoveryService {
         ring.state()
                 .view()
                 .member(node.uid())
-                .ifPresent(
-                        member -> links.send(member.node(), auction.assignment().group(), new AuctionMessage.Recover(epoch)));
+                .ifPresent(member ->
+                        links.send(member.node(), auction.assignment().group(), new AuctionMessage.Recover(epoch)));
     }
 }

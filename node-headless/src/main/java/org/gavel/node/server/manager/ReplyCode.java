@@ -2,7 +2,6 @@ package org.gavel.node.server.manager;
 
 import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.messages.AuctionMessage;
-import org.gavel.protocol.wire.Message;
 
 /** The outcome of a client's request, as a {@link AuctionMessage.Reply} carries it. */
 public enum ReplyCode {

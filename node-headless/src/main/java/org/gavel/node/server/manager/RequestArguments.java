@@ -7,7 +7,6 @@ import org.gavel.protocol.client.requests.LedgerPage;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.messages.AuctionMessage;
-import org.gavel.protocol.wire.Message;
 
 /** Reads a request's JSON argument. A bad argument causes an {@link IllegalArgumentException} for the client to see. */
 public final class RequestArguments {

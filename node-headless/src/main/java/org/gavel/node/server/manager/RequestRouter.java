@@ -3,7 +3,6 @@ package org.gavel.node.server.manager;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.messages.RequestKind;
-import org.gavel.protocol.wire.Message;
 
 /** Passes each request that changes the ring's state to the manager's service for it. */
 public final class RequestRouter {

@@ -47,14 +47,12 @@ final class RingSetup {
     }
 
     private boolean awaitsFounding() {
-        return !ring.state().founded()
-                && ring.view().size() >= founders;
+        return !ring.state().founded() && ring.view().size() >= founders;
     }
 
     /** A node that does not know yet that it is a member could bootstrap another ring after a power cut. */
     private void markFoundedOnceKnown() {
-        if (awaitsFounding()
-                && ring.group().informedAcceptors() >= founders) {
+        if (awaitsFounding() && ring.group().informedAcceptors() >= founders) {
             ring.group().propose(new ClusterCommand.Founded().toBytes(), 0);
         } else if (awaitsFounding()) {
             timers.set(Timer.FOUNDERS, RETRY_MS);

@@ -7,7 +7,6 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.membership.MemberRules;
 import org.gavel.protocol.messages.AuctionMessage;
-import org.gavel.protocol.wire.Message;
 
 /**
  * Decides, on the manager, who belongs to the ring and who serves an auction. It is the manager's part of the

@@ -12,7 +12,6 @@ import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.wire.Json;
-import org.gavel.protocol.wire.Message;
 
 /**
  * Answers the queries that only those who may be clerk can ask. They need no quorum, so that one computer can show who

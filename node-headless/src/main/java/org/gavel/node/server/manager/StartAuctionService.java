@@ -25,7 +25,6 @@ import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.Message;
 
 /**
  * Starts auctions on the manager (protocol.md section 8). It claims the item, assigns an auctioneer and three

@@ -29,7 +29,6 @@ import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.Message;
 
 /**
  * Handles the requests that change the web directory. Any client may check a guest in or sign one in or out, only a

@@ -28,7 +28,6 @@ import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.Message;
 
 /**
  * Continues an event without a majority (protocol.md section 8). The node that a client asks gathers the others' copies

@@ -20,7 +20,6 @@ import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.MalformedException;
-import org.gavel.protocol.wire.Message;
 
 /** Moves the copy of an event from each node to the one that continues it, piece by piece. */
 public final class Handover {

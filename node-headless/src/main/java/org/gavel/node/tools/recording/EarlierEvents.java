@@ -146,14 +146,15 @@ public final class EarlierEvents {
 
     private static TraceEvent.Entry entry(Matcher commit) {
         return new TracedCommit(
-                commit.group("bid") == null
-                        ? null
-                        : new TracedCommit.Bid(
-                                cents(commit.group("bid")),
-                                commit.group("result").equals("accepted")),
-                commit.group("name") == null
-                        ? null
-                        : new TracedCommit.HighBid(commit.group("name"), cents(commit.group("price")))).at(Long.parseLong(commit.group("index")));
+                        commit.group("bid") == null
+                                ? null
+                                : new TracedCommit.Bid(
+                                        cents(commit.group("bid")),
+                                        commit.group("result").equals("accepted")),
+                        commit.group("name") == null
+                                ? null
+                                : new TracedCommit.HighBid(commit.group("name"), cents(commit.group("price"))))
+                .at(Long.parseLong(commit.group("index")));
     }
 
     private static long cents(String amount) {

@@ -5,11 +5,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.wire.Message;
 
 /**
- * The kinds of {@link AuctionMessage.Request}, and how clients, links and nodes treat each (protocol.md section 8). A kind
- * without traits is a change, which the manager carries out if it has a quorum.
+ * The kinds of {@link AuctionMessage.Request}, and how clients, links and nodes treat each (protocol.md section 8). A
+ * kind without traits is a change, which the manager carries out if it has a quorum.
  */
 public enum RequestKind {
     LIST("list", Trait.QUERY, Trait.POLLED_BY_APPS),

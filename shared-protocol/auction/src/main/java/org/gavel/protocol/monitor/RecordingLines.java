@@ -5,7 +5,6 @@ import com.google.gson.JsonParser;
 import java.util.List;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceJson;
-import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Json;
 
 /**

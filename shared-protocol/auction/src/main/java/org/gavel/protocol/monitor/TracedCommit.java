@@ -24,20 +24,25 @@ public record TracedCommit(Bid bid, HighBid highBid) {
     /** Reads the details of an event. One that is no commit, or is unreadable, has neither a bid nor a high bid. */
     public static TracedCommit of(TraceEvent event) {
         try {
-            return event.entry() == null || event.entry().details() == null ? NOTHING : GSON.fromJson(event.entry().details(), TracedCommit.class);
+            return event.entry() == null || event.entry().details() == null
+                    ? NOTHING
+                    : GSON.fromJson(event.entry().details(), TracedCommit.class);
         } catch (JsonParseException | NumberFormatException e) {
             return NOTHING;
         }
     }
 
     public TraceEvent.Entry at(long index) {
-        return new TraceEvent.Entry(index, equals(NOTHING) ? null : GSON.toJsonTree(this).getAsJsonObject());
+        return new TraceEvent.Entry(
+                index, equals(NOTHING) ? null : GSON.toJsonTree(this).getAsJsonObject());
     }
 
     /** Returns the sentence of this commit, with its amounts written by {@code money}. */
     public String sentence(long index, LongFunction<String> money) {
         return "committed entry " + index
-                + (bid == null ? "" : " (bid of " + money.apply(bid.amountCents) + (bid.accepted ? " accepted)" : " rejected)"))
+                + (bid == null
+                        ? ""
+                        : " (bid of " + money.apply(bid.amountCents) + (bid.accepted ? " accepted)" : " rejected)"))
                 + (highBid == null ? "" : "; " + highBid.name + " is winning at " + money.apply(highBid.priceCents));
     }
 }

@@ -96,8 +96,8 @@ class AttachmentTest {
         mika.get(mika.bid(1_000));
         mika.get(mika.bid(2_000));
         NodeRef client = first.participants.values().iterator().next();
-        inHouse(() ->
-                first.links.send(client, FakeHouse.GROUP, new AuctionMessage.Attached(FakeHouse.AUCTION, first.ref, 1, "")));
+        inHouse(() -> first.links.send(
+                client, FakeHouse.GROUP, new AuctionMessage.Attached(FakeHouse.AUCTION, first.ref, 1, "")));
         network.run(2_000);
         assertThat(first.got)
                 .filteredOn(AuctionMessage.Attach.class::isInstance)

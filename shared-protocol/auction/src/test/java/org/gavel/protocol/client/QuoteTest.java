@@ -12,7 +12,6 @@ import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.messages.AuctionMessage;
-import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,7 +124,9 @@ class QuoteTest {
             house.outcomes.set(1, house.outcomes.get(1).replace("5000", "5001"));
         });
 
-        assertThat(first.got).filteredOn(AuctionMessage.Attach.class::isInstance).hasSize(2);
+        assertThat(first.got)
+                .filteredOn(AuctionMessage.Attach.class::isInstance)
+                .hasSize(2);
         assertThat(quote()).isEqualTo(new Quote(5_000, 5_500, false, null, null));
     }
 

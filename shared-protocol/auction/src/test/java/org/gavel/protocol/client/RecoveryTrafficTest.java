@@ -123,10 +123,14 @@ class RecoveryTrafficTest implements LinkListener {
         } else if (message instanceof AuctionMessage.Attach attach) {
             busyUntilMs = Math.max(busyUntilMs, host.nowMs()) + snapshotMs;
             host.schedule(busyUntilMs - host.nowMs(), () -> {
-                links.send(client, group, new AuctionMessage.Attached(attach.auctionId(), node, 1, "{\"state\":\"running\"}"));
+                links.send(
+                        client,
+                        group,
+                        new AuctionMessage.Attached(attach.auctionId(), node, 1, "{\"state\":\"running\"}"));
                 beat(client, group);
             });
-        } else if (message instanceof AuctionMessage.Request request && !request.kind().equals("replica")) {
+        } else if (message instanceof AuctionMessage.Request request
+                && !request.kind().equals("replica")) {
             links.send(
                     client,
                     group,

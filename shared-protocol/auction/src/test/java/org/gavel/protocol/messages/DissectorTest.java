@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.gavel.protocol.wire.DatagramCodec;
-import org.gavel.protocol.wire.MessageType;
 import org.gavel.protocol.wire.NumberFields;
 import org.gavel.protocol.wire.WireType;
 import org.gavel.protocol.wire.WireTypes;

@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
 
 class RequestKindTest {

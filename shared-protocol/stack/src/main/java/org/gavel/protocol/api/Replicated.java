@@ -1,10 +1,14 @@
 package org.gavel.protocol.api;
 
 /**
- * The state that a ring replicates. Each node has its own, and applies the same commands in the same order. The result must therefore depend on the commands alone, and not on a clock or a random number.
+ * The state that a ring replicates. Each node has its own, and applies the same commands in the same order. The result
+ * must therefore depend on the commands alone, and not on a clock or a random number.
  */
 public interface Replicated {
-    /** Applies a committed command. It must not throw, because every node would, so check a command before submitting it. */
+    /**
+     * Applies a committed command. It must not throw, because every node would, so check a command before submitting
+     * it.
+     */
     void apply(String command);
 
     /** Returns the whole state as text. A node that joins late gets it in place of the oldest commands. */

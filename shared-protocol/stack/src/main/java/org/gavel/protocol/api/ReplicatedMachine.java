@@ -11,7 +11,10 @@ import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 
-/** Handles the ring's own log entries, which change the view or dissolve the ring, and passes the rest to the user's state. */
+/**
+ * Handles the ring's own log entries, which change the view or dissolve the ring, and passes the rest to the user's
+ * state.
+ */
 final class ReplicatedMachine<S extends Replicated> implements RingMachine {
     private static final Gson GSON = new Gson();
     private static final byte[] NO_OUTCOME = "{}".getBytes(UTF_8);
@@ -83,7 +86,8 @@ final class ReplicatedMachine<S extends Replicated> implements RingMachine {
 
     @Override
     public byte[] snapshot() {
-        return GSON.toJson(new Snapshot(phase, ViewPayload.write(view), state.snapshot())).getBytes(UTF_8);
+        return GSON.toJson(new Snapshot(phase, ViewPayload.write(view), state.snapshot()))
+                .getBytes(UTF_8);
     }
 
     @Override

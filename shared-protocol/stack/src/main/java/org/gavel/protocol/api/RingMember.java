@@ -20,7 +20,9 @@ import org.gavel.protocol.replication.GroupSettings;
 import org.gavel.protocol.wire.Message;
 
 /**
- * One node of a ring that replicates a state. It finds the other nodes by broadcast, and each election makes the highest ID the manager, which orders all commands until it fails. The ring works while a majority of its members runs.
+ * One node of a ring that replicates a state. It finds the other nodes by broadcast, and each election makes the
+ * highest ID the manager, which orders all commands until it fails. The ring works while a majority of its members
+ * runs.
  *
  * <p>It runs on a real or a simulated {@link Host}. Once that has started, call every method on the host's thread.
  */
@@ -50,11 +52,21 @@ public final class RingMember<S extends Replicated> {
         if (new Uid(id).isNobody()) {
             throw new IllegalArgumentException("0 is not a node ID; choose another number");
         }
-        RingSettings settings = new RingSettings(cluster, new Uid(id), host.wallClockMs(), name, host.process(), RingSettings.HEARTBEAT_MS, true, true, MembershipPolicy.LAB);
+        RingSettings settings = new RingSettings(
+                cluster,
+                new Uid(id),
+                host.wallClockMs(),
+                name,
+                host.process(),
+                RingSettings.HEARTBEAT_MS,
+                true,
+                true,
+                MembershipPolicy.LAB);
         node = new RingNode<>(settings, host, onStopped, () -> newMachine(newState.get()));
         submissions = new Submissions(node.context(), node.participant());
         node.router().onManager(Message.Submit.class, submissions::onSubmit);
-        node.router().on(Message.Answer.class, (from, answer) -> submissions.onApplied(answer.session(), answer.sequence()));
+        node.router()
+                .on(Message.Answer.class, (from, answer) -> submissions.onApplied(answer.session(), answer.sequence()));
         node.participant().attach(new Events(), new OtherGroups() {});
     }
 
@@ -78,7 +90,8 @@ public final class RingMember<S extends Replicated> {
     }
 
     /**
-     * Has every member apply this command exactly once, after this member's earlier ones. While the ring has no manager or no majority, the command waits in this process.
+     * Has every member apply this command exactly once, after this member's earlier ones. While the ring has no manager
+     * or no majority, the command waits in this process.
      *
      * @throws IllegalArgumentException if the command is longer than a log entry may be
      */
@@ -86,7 +99,8 @@ public final class RingMember<S extends Replicated> {
         byte[] body = ReplicatedMachine.encode(command);
         int limit = GroupSettings.defaults().bodyBytesMax();
         if (body.length > limit) {
-            throw new IllegalArgumentException("a command of " + body.length + " bytes exceeds the limit of " + limit + "; split it into several");
+            throw new IllegalArgumentException(
+                    "a command of " + body.length + " bytes exceeds the limit of " + limit + "; split it into several");
         }
         submissions.add(body);
     }
@@ -95,7 +109,10 @@ public final class RingMember<S extends Replicated> {
     public Optional<Status<S>> status() {
         return Optional.ofNullable(node.participant().ring())
                 .filter(RingGroup::hasThisNode)
-                .map(ring -> new Status<>(Optional.ofNullable(ring.leader()).filter(leader -> ring.isLed()), ring.view().nodes(), ring.state().state()));
+                .map(ring -> new Status<>(
+                        Optional.ofNullable(ring.leader()).filter(leader -> ring.isLed()),
+                        ring.view().nodes(),
+                        ring.state().state()));
     }
 
     private final class Events implements RingApplication<ReplicatedMachine<S>> {

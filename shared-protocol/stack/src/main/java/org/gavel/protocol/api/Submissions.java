@@ -13,7 +13,8 @@ import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 
 /**
- * Carries a member's commands to the manager, one at a time, and repeats each until it is applied. The log recognises a repetition by its session and sequence number, so each command takes effect exactly once.
+ * Carries a member's commands to the manager, one at a time, and repeats each until it is applied. The log recognises a
+ * repetition by its session and sequence number, so each command takes effect exactly once.
  */
 final class Submissions {
     private final NodeContext context;
@@ -60,14 +61,16 @@ final class Submissions {
     /** Answers a repeated command, because a member that has caught up by a snapshot has not seen its entry. */
     void onSubmit(Origin from, Message.Submit submit) {
         if (participant.isRingGroup(from.group()) && isApplied(submit)) {
-            context.links().send(from.node(), from.group(), new Message.Answer(submit.session(), submit.sequence(), 0, ""));
+            context.links()
+                    .send(from.node(), from.group(), new Message.Answer(submit.session(), submit.sequence(), 0, ""));
         }
     }
 
     /** Appends a command to the log unless it is there already, and returns true if it has been applied before. */
     private boolean isApplied(Message.Submit submit) {
         RingGroup<?> ring = participant.ring();
-        return ring.group().submit(submit, 0).kind() == SubmitResult.Kind.ANSWERED && ring.state().hasUsersData();
+        return ring.group().submit(submit, 0).kind() == SubmitResult.Kind.ANSWERED
+                && ring.state().hasUsersData();
     }
 
     void onApplied(LogEntry entry) {

@@ -1,9 +1,8 @@
 package org.gavel.protocol.context;
 
 /**
- * Lists the rules in which a lab and a hosted event differ (protocol.md section 8). {@link RingSettings} names
- * one. The application has the parts that need state. The
- * package {@code replication} knows none of them.
+ * Lists the rules in which a lab and a hosted event differ (protocol.md section 8). {@link RingSettings} names one. The
+ * application has the parts that need state. The package {@code replication} knows none of them.
  */
 public enum MembershipPolicy {
     /** Nodes are plentiful. A silent one is evicted and replaced. */

@@ -9,8 +9,7 @@ import org.gavel.protocol.link.Links;
 
 /**
  * What a node stores beside its logs so that it can resume after a restart: its incarnation and the ring that it
- * belongs to. An in-memory store holds the same facts and loses
- * them when the process exits.
+ * belongs to. An in-memory store holds the same facts and loses them when the process exits.
  */
 public final class PersistentState {
     private static final String INCARNATION = "life";

@@ -15,7 +15,16 @@ import org.gavel.protocol.identity.Uid;
  * @param crashHints whether a closed port is a reason to probe a peer at once
  * @param bootstraps whether the node may create a ring; if not, it only joins one
  */
-public record RingSettings(String cluster, Uid uid, long incarnation, String name, ProcessIdentity process, long heartbeatMs, boolean crashHints, boolean bootstraps, MembershipPolicy policy) {
+public record RingSettings(
+        String cluster,
+        Uid uid,
+        long incarnation,
+        String name,
+        ProcessIdentity process,
+        long heartbeatMs,
+        boolean crashHints,
+        boolean bootstraps,
+        MembershipPolicy policy) {
     public static final long HEARTBEAT_MS = 2_000;
 
     /** Returns the failure timeouts that follow from the heartbeat period. */

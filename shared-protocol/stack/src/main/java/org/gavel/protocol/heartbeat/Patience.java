@@ -13,11 +13,11 @@ import org.gavel.protocol.link.Links;
  * 7). That is twice the link's round trip, plus the longer of {@link Waits#patienceMs} and five times the lateness of
  * the peer's probe replies.
  *
- * <p>In a lab, which is any cluster but a hosted event, a follower in another group than the ring allows its leader at most five times its own
- * lateness. Punctual followers therefore replace a leader that keeps stalling. There is no such limit for the
- * manager, because the node with the highest ID would get that role back, so only its first long stall can depose it. A
- * leader that answers within the patience is kept, however slow it is. It is sent fewer probes and lookups
- * ({@code ForwardingBudget}, {@code LookupBudget}), so that they do not add to its load.
+ * <p>In a lab, which is any cluster but a hosted event, a follower in another group than the ring allows its leader at
+ * most five times its own lateness. Punctual followers therefore replace a leader that keeps stalling. There is no such
+ * limit for the manager, because the node with the highest ID would get that role back, so only its first long stall
+ * can depose it. A leader that answers within the patience is kept, however slow it is. It is sent fewer probes and
+ * lookups ({@code ForwardingBudget}, {@code LookupBudget}), so that they do not add to its load.
  */
 final class Patience {
     /** The next stall may be this much longer than those that were seen. */

@@ -21,9 +21,9 @@ import org.gavel.protocol.identity.Address;
  * others, for example behind a firewall that admits only known senders. Datagrams for it then travel through one relay,
  * until the direct path works again. A path is used only after a check has travelled along it in both directions.
  *
- * <p>A node's relays are the members of its view and its other groups, and a client's are the nodes that lookup replies have
- * named. A relay passes on only datagrams from or to a member, and vouches for the sender's identity key. A datagram
- * takes at most one relay. Watchers take no detours, so they show what their own machine can reach.
+ * <p>A node's relays are the members of its view and its other groups, and a client's are the nodes that lookup replies
+ * have named. A relay passes on only datagrams from or to a member, and vouches for the sender's identity key. A
+ * datagram takes at most one relay. Watchers take no detours, so they show what their own machine can reach.
  *
  * <p>After 400 ms without an answer, a {@code PathCheck} goes directly and through relays. Each round of checks goes
  * through three machines, first those that were tried longest ago, and through the relay that worked last.

@@ -2,8 +2,8 @@ package org.gavel.protocol.membership;
 
 import java.util.List;
 import java.util.Locale;
-import org.gavel.protocol.context.RingControl;
 import org.gavel.protocol.context.NodeContext;
+import org.gavel.protocol.context.RingControl;
 import org.gavel.protocol.discovery.Discovery;
 import org.gavel.protocol.discovery.DiscoveryListener;
 import org.gavel.protocol.election.ElectionResult;

@@ -1,7 +1,5 @@
 package org.gavel.protocol.membership;
 
-import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -14,7 +12,6 @@ import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.MessageType;
 
 /**
  * Delivers each incoming message to its handler. The constructor holds the ring's part of the table from message type
@@ -59,7 +56,8 @@ public final class MessageRouter {
 
     /** Registers a handler. Several handlers of one message run in the order in which they were registered. */
     public <M extends Message> void on(Class<M> messageClass, BiConsumer<Origin, M> handler) {
-        handlers.merge(messageClass, (from, message) -> handler.accept(from, messageClass.cast(message)), BiConsumer::andThen);
+        handlers.merge(
+                messageClass, (from, message) -> handler.accept(from, messageClass.cast(message)), BiConsumer::andThen);
     }
 
     /** Registers a handler that runs only while this node is the manager. */

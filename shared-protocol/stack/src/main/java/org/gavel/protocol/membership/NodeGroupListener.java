@@ -4,7 +4,9 @@ import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.replication.GroupListener;
 import org.gavel.protocol.wire.Trust;
 
-/** Answers the questions of a replicated group that depend only on the node, for the ring and for other groups alike. */
+/**
+ * Answers the questions of a replicated group that depend only on the node, for the ring and for other groups alike.
+ */
 public abstract class NodeGroupListener implements GroupListener {
     private final NodeContext node;
 

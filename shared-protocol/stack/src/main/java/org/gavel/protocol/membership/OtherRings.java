@@ -68,7 +68,8 @@ public final class OtherRings {
         if (ring.state().hasUsersData()) {
             if (other.used()) {
                 split = "another ring of this cluster, led by " + other.inm() + " at "
-                        + other.inm().address() + ", has also " + ring.state().describeUse() + "; the two rings cannot merge";
+                        + other.inm().address() + ", has also " + ring.state().describeUse()
+                        + "; the two rings cannot merge";
                 splitSeenMs = context.host().nowMs();
                 context.trace(
                         "discovery",

@@ -2,10 +2,10 @@ package org.gavel.protocol.membership;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.gavel.protocol.context.RingControl;
-import org.gavel.protocol.context.RingSettings;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.context.PersistentState;
+import org.gavel.protocol.context.RingControl;
+import org.gavel.protocol.context.RingSettings;
 import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.heartbeat.DetectorListener;
 import org.gavel.protocol.heartbeat.FailureDetector;

@@ -2,9 +2,9 @@ package org.gavel.protocol.membership;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.gavel.protocol.context.RingControl;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.context.PersistentState;
+import org.gavel.protocol.context.RingControl;
 import org.gavel.protocol.election.ElectionResult;
 import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.heartbeat.Health;

@@ -100,7 +100,8 @@ final class GroupDispatcher {
             case FENCED -> onFenced(from, (Message.Fenced) message);
             case DOUBTFUL -> onDoubtful(from, (Message.Doubtful) message);
             case LOSS_REPLY -> onLossReply(from, (Message.LossReply) message);
-            default -> roles.trace(TraceKind.UNEXPECTED, from.uid(), message.wireType() + " is not a replication message");
+            default ->
+                roles.trace(TraceKind.UNEXPECTED, from.uid(), message.wireType() + " is not a replication message");
         }
     }
 

@@ -12,8 +12,8 @@ import org.gavel.protocol.wire.Message;
  * Makes sure that the promises of a quorum have all held at one moment (protocol.md section 7, doubtful data).
  *
  * <p>Without it, this could happen among five acceptors. X promises epoch 10 to candidate C, which then sleeps. X is
- * restored, and leader L refills it in epoch 4. A command commits on L, P and X. C wakes, gets the promise of Q, and wins
- * without that command.
+ * restored, and leader L refills it in epoch 4. A command commits on L, P and X. C wakes, gets the promise of Q, and
+ * wins without that command.
  *
  * <p>So a candidate that has its quorum asks once more, and needs the same answers. A restored acceptor is doubtful,
  * and a refilled one has another last epoch. Any refill that begins later meets this quorum, and so takes a higher

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The users who may tell a secured cluster to kill, freeze or forget a node, or to abandon a group. If there are
- * none, any member may. Only nodes report their operators, so a client's own list binds nobody else. A host without
+ * The users who may tell a secured cluster to kill, freeze or forget a node, or to abandon a group. If there are none,
+ * any member may. Only nodes report their operators, so a client's own list binds nobody else. A host without
  * configured operators learns them from the first node that has some, and then keeps them.
  */
 public final class Operators {

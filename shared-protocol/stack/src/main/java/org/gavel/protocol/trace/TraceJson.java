@@ -121,7 +121,8 @@ public final class TraceJson {
     }
 
     /** Puts an entry's details beside its index. */
-    private static final class FlatEntry implements JsonSerializer<TraceEvent.Entry>, JsonDeserializer<TraceEvent.Entry> {
+    private static final class FlatEntry
+            implements JsonSerializer<TraceEvent.Entry>, JsonDeserializer<TraceEvent.Entry> {
         private static final String INDEX = "index";
 
         @Override

@@ -119,7 +119,6 @@ public enum TraceKind implements Worded {
     SHUT_DOWN,
     RESULT,
 
-
     /** Any other word, such as one of the application or of another version. The event keeps that word. */
     OTHER;
 

@@ -16,10 +16,11 @@ final class LargeViews {
 
     /** Returns true for the types that carry log entries between replicas. No other type is ever expanded. */
     static boolean mayBeIn(WireType wireType) {
-        return wireType instanceof MessageType type && switch (type) {
-            case APPEND, FETCHED, PROMISE, PROMISE_REFUSED -> true;
-            default -> false;
-        };
+        return wireType instanceof MessageType type
+                && switch (type) {
+                    case APPEND, FETCHED, PROMISE, PROMISE_REFUSED -> true;
+                    default -> false;
+                };
     }
 
     static boolean areIn(Message message) {

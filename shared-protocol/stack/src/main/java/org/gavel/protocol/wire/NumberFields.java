@@ -6,9 +6,9 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 
 /**
- * Encodes the message types that are sent for every command or heartbeat, to every watcher, or at the height of a failover.
- * Their fields are all numbers and are sent in binary, in the order of their record's components, except that a
- * heartbeat's members come last, and that those for watchers leave out zeros at their end.
+ * Encodes the message types that are sent for every command or heartbeat, to every watcher, or at the height of a
+ * failover. Their fields are all numbers and are sent in binary, in the order of their record's components, except that
+ * a heartbeat's members come last, and that those for watchers leave out zeros at their end.
  */
 public final class NumberFields {
     /** The number of fields that precede a heartbeat's members. */
@@ -22,14 +22,16 @@ public final class NumberFields {
      * Returns the number of fields of this type (the minimum where that varies), or 0 if the type is encoded as JSON.
      */
     public static int countOf(WireType wireType) {
-        return !(wireType instanceof MessageType type) ? 0 : switch (type) {
-            case TOOK_OVER, STATUS, TRACES -> 1;
-            case HELD, DELIVERED -> 3;
-            case SUBMIT -> 4;
-            case APPEND -> 5;
-            case HEARTBEAT -> HEARTBEAT_NUMBERS;
-            default -> 0;
-        };
+        return !(wireType instanceof MessageType type)
+                ? 0
+                : switch (type) {
+                    case TOOK_OVER, STATUS, TRACES -> 1;
+                    case HELD, DELIVERED -> 3;
+                    case SUBMIT -> 4;
+                    case APPEND -> 5;
+                    case HEARTBEAT -> HEARTBEAT_NUMBERS;
+                    default -> 0;
+                };
     }
 
     static long[] of(Message message) {

@@ -27,7 +27,8 @@ public final class WireTypes {
     private static List<WireType> load() {
         List<WireType> types = new ArrayList<>(List.of(MessageType.values()));
         types.remove(MessageType.APPLICATION);
-        for (WireType.Provider provider : ServiceLoader.load(WireType.Provider.class, WireTypes.class.getClassLoader())) {
+        for (WireType.Provider provider :
+                ServiceLoader.load(WireType.Provider.class, WireTypes.class.getClassLoader())) {
             types.addAll(provider.types());
         }
         return List.copyOf(types);

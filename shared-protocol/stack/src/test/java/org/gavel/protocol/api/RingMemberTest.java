@@ -72,7 +72,8 @@ class RingMemberTest {
 
     @Test
     void shouldRefuseACommandThatNoEntryHolds() {
-        assertThatThrownBy(() -> start("amber", 10).member().submit("x".repeat(300_000))).hasMessageContaining("split it");
+        assertThatThrownBy(() -> start("amber", 10).member().submit("x".repeat(300_000)))
+                .hasMessageContaining("split it");
     }
 
     static LongStream seeds() {
@@ -107,7 +108,11 @@ class RingMemberTest {
         assertThatAllAgreeOn("n" + (size - 1), lines.toArray(String[]::new));
         for (Node writer : writers) {
             String prefix = writer.host().name() + " ";
-            assertThat(lines).filteredOn(line -> line.startsWith(prefix)).isEqualTo(IntStream.range(0, 10).mapToObj(round -> prefix + round).toList());
+            assertThat(lines)
+                    .filteredOn(line -> line.startsWith(prefix))
+                    .isEqualTo(IntStream.range(0, 10)
+                            .mapToObj(round -> prefix + round)
+                            .toList());
         }
     }
 
@@ -117,7 +122,10 @@ class RingMemberTest {
         for (Node node : nodes) {
             RingMember.Status<Lines> status = node.member().status().orElseThrow();
             assertThat(status.manager().map(NodeRef::name)).isEqualTo(Optional.of(manager));
-            assertThat(status.members()).extracting(NodeRef::name).containsExactlyInAnyOrderElementsOf(nodes.stream().map(each -> each.host().name()).toList());
+            assertThat(status.members())
+                    .extracting(NodeRef::name)
+                    .containsExactlyInAnyOrderElementsOf(
+                            nodes.stream().map(each -> each.host().name()).toList());
             assertThat(node.lines()).containsExactly(lines);
         }
     }
@@ -141,7 +149,9 @@ class RingMemberTest {
         }
 
         List<String> lines() {
-            return member.status().map(status -> List.copyOf(status.state().all)).orElse(List.of());
+            return member.status()
+                    .map(status -> List.copyOf(status.state().all))
+                    .orElse(List.of());
         }
     }
 

@@ -22,7 +22,6 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.messages.RequestKind;
-import org.gavel.protocol.wire.Message;
 
 /** Asks every node of an event about its own copy. A broadcast finds those that no ring lists. */
 public final class CensusCalls {

@@ -7,7 +7,6 @@ import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.text.PlainText;
-import org.gavel.protocol.wire.Message;
 
 /**
  * Notices that two clusters answer under one name. A manager reports another cluster in its lookup replies, so the

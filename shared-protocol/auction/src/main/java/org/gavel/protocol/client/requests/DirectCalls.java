@@ -12,7 +12,6 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.messages.RequestKind;
-import org.gavel.protocol.wire.Message;
 
 /** Sends requests to single nodes, and matches their replies. A node that does not reply is not asked again. */
 public final class DirectCalls {

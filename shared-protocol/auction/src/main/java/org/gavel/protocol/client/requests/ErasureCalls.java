@@ -21,7 +21,6 @@ import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.ring.NodeJson;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Json;
-import org.gavel.protocol.wire.Message;
 
 /** Asks the ring to erase names, and then asks each member whether it has rewritten its own logs. */
 public final class ErasureCalls {

@@ -3,7 +3,6 @@ package org.gavel.protocol.client.requests;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.messages.AuctionMessage;
-import org.gavel.protocol.wire.Message;
 
 /**
  * Makes a client prefer a ring that has a quorum to one that has none, such as a node left from a rehearsal. A lookup

@@ -332,8 +332,8 @@ class RelayedBidsTest {
         assertThat(guests).allSatisfy(guest -> assertThat(guest.answers()).hasSize(1));
         assertThat(GuestMemoryCodec.encode(guests).length()).isLessThan(500_000);
         NodeRef node = new NodeRef(NODE, 1, Address.NONE, "node", ProcessIdentity.UNKNOWN);
-        Message attached =
-                new AuctionMessage.Attached("fair-1", node, index, state.snapshot().toJson());
+        Message attached = new AuctionMessage.Attached(
+                "fair-1", node, index, state.snapshot().toJson());
         assertThat(new MessageCodec().encode(1, attached).length).isLessThan(MessageCodec.MESSAGE_BYTES_MAX - 200_000);
         restoreFromBytes();
     }

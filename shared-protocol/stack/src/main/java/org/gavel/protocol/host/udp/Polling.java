@@ -6,7 +6,9 @@ package org.gavel.protocol.host.udp;
  * datagrams per second, or when the machine has other work.
  */
 final class Polling {
-    /** Polling through a whole fsync would nearly triple the processor time at 1,000 commands a second, for little gain. */
+    /**
+     * Polling through a whole fsync would nearly triple the processor time at 1,000 commands a second, for little gain.
+     */
     static final long POLL_NS = 100_000;
     /** Polling starts after this many consecutive waits of at most twice the polling time. */
     static final int SHORT_WAITS = 8;
