@@ -2,7 +2,7 @@ package org.gavel.desktop.feed;
 
 import java.util.List;
 import java.util.Optional;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.wire.LogEntry;
 
 /**
@@ -12,7 +12,7 @@ import org.gavel.protocol.wire.LogEntry;
  */
 public record AuctionLog(long firstIndex, List<Line> lines) {
     /** An entry, and what it led to. */
-    public record Line(LogEntry entry, Outcome outcome) {}
+    public record Line(LogEntry entry, ReportedOutcome outcome) {}
 
     public AuctionLog {
         lines = List.copyOf(lines);

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.client.NoAnswerException;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
@@ -104,7 +104,7 @@ final class AuctionLogReader implements LinkListener, OrderedReceiver.Sink {
 
     @Override
     public void onEntry(LogEntry entry, byte[] outcome) {
-        lines.add(new AuctionLog.Line(entry, Outcome.of(outcome)));
+        lines.add(new AuctionLog.Line(entry, ReportedOutcome.of(outcome)));
         finishIfComplete();
     }
 

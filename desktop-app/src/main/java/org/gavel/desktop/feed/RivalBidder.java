@@ -17,7 +17,7 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.ClientSettings;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Uid;
 
@@ -136,7 +136,7 @@ public final class RivalBidder {
     private void bid(String auctionId, Contest contest) {
         contest.bidding = true;
         house.quote(auctionId).whenComplete((quote, unanswered) -> {
-            if (unanswered != null || quote.leads() || quote.minimumCents() == Outcome.ABSENT) {
+            if (unanswered != null || quote.leads() || quote.minimumCents() == ReportedOutcome.ABSENT) {
                 contest.bidding = false;
                 return;
             }

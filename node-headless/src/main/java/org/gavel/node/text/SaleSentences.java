@@ -6,7 +6,7 @@ import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -28,11 +28,11 @@ public record SaleSentences(LongFunction<String> money, Map<Integer, String> gue
      * Describes an accepted outcome. Returns an empty string if it is no step of a sale, or a bid, which each front end
      * shows in its own form.
      */
-    public String describe(Outcome outcome) {
-        return describe(SaleAction.of(outcome.type()), outcome);
+    public String describe(ReportedOutcome outcome) {
+        return describe(outcome.action(), outcome);
     }
 
-    private String describe(SaleAction action, Outcome outcome) {
+    private String describe(SaleAction action, ReportedOutcome outcome) {
         String lot = "lot " + outcome.lot();
         String lots = outcome.lot().isEmpty() ? "all open lots" : lot;
         return switch (action) {
@@ -75,13 +75,13 @@ public record SaleSentences(LongFunction<String> money, Map<Integer, String> gue
     }
 
     /** A sale knows only the names of its bidders, and gives anybody else's ID in place of a name. */
-    private static boolean isNamed(Outcome outcome) {
+    private static boolean isNamed(ReportedOutcome outcome) {
         return outcome.by().isEmpty()
                 || !outcome.name().equals(Uid.parseHex(outcome.by()).shortForm());
     }
 
     /** Describes an accepted outcome to the clerk who sent the command, which says more than the outcome does. */
-    public String answer(SaleWord command, Outcome outcome) {
+    public String answer(SaleWord command, ReportedOutcome outcome) {
         if (command.action() == SaleAction.PADDLE) {
             return "Paddle " + command.paddle() + " is " + command.text();
         }
@@ -89,24 +89,24 @@ public record SaleSentences(LongFunction<String> money, Map<Integer, String> gue
     }
 
     /** Says what an undo took back. An outcome from before log format 8 does not say what it was. */
-    public String undone(Outcome undo) {
+    public String undone(ReportedOutcome undo) {
         return "took back "
                 + undo.undone()
                         .map(what -> what.withGuestName(guests).describe(money))
                         .orElse("the last action");
     }
 
-    private String standing(Outcome outcome) {
+    private String standing(ReportedOutcome outcome) {
         return outcome.bids() > 0 ? "; " + leader(outcome) + " is winning at " + money.apply(outcome.priceCents()) : "";
     }
 
-    private String leader(Outcome outcome) {
-        int paddle = (int) Math.max(0, outcome.number("paddle"));
+    private String leader(ReportedOutcome outcome) {
+        int paddle = outcome.paddle();
         String name = outcome.leaderName().isEmpty() ? guests.getOrDefault(paddle, "") : outcome.leaderName();
         return name.isEmpty() ? "paddle " + paddle : name;
     }
 
-    private static String because(Outcome outcome) {
+    private static String because(ReportedOutcome outcome) {
         return outcome.reason() == null ? "" : " (" + outcome.reason() + ")";
     }
 }

@@ -21,8 +21,8 @@ import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NoClusterException;
 import org.gavel.protocol.client.NodeInfo;
-import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -411,7 +411,7 @@ class CommandsTest {
     }
 
     private static AuctionEvent event(long seq, String outcome) {
-        return AuctionEvent.of("lamp-3", seq, 0, Outcome.of(outcome), false);
+        return AuctionEvent.of("lamp-3", seq, 0, ReportedOutcome.of(outcome), false);
     }
 
     @Test

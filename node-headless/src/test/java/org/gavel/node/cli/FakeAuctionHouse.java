@@ -21,9 +21,9 @@ import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.LeaveResult;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NodeInfo;
-import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.client.requests.UnknownId;
@@ -101,7 +101,7 @@ public final class FakeAuctionHouse extends WrappedHouse {
     }
 
     private CompletableFuture<BidResult> answerBid(String auctionId, long amountCents, String note) {
-        CompletableFuture<BidResult> answer = answer("bid " + auctionId + " " + amountCents + " " + note, new BidResult(7, Outcome.of(bidOutcome)));
+        CompletableFuture<BidResult> answer = answer("bid " + auctionId + " " + amountCents + " " + note, new BidResult(7, ReportedOutcome.of(bidOutcome)));
         return lateAnswer == null ? answer : lateAnswer;
     }
 

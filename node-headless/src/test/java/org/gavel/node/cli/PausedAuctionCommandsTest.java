@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,7 +55,7 @@ class PausedAuctionCommandsTest {
     void shouldSayWhatABidWaitsForAndTakeItsAnswer() {
         CompletableFuture<BidResult> answer = new CompletableFuture<>();
         program.house.lateAnswer = answer;
-        program.onError = () -> answer.complete(new BidResult(7, Outcome.of(program.house.bidOutcome)));
+        program.onError = () -> answer.complete(new BidResult(7, ReportedOutcome.of(program.house.bidOutcome)));
 
         assertThat(program.run("bid", "lamp-3", "130")).isZero();
         assertThat(program.err)

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ class RecoverCommandTest {
 
     @BeforeEach
     void loseTheQuorum() {
-        Outcome bid = Outcome.ofFields(
+        ReportedOutcome bid = ReportedOutcome.ofFields(
                 "type", "bid", "result", "accepted", "name", "mika", "amountCents", 12_500, "lot", "4");
         program.house.auctions = List.of(auction("fair-1", "fair"), auction("lamp-2", "lamp"));
         program.house.survivors = List.of(

@@ -20,7 +20,8 @@ import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.ClientException;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.EventKind;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
@@ -100,12 +101,12 @@ final class OneLotSale implements AutoCloseable {
     private record LotWatcher(BidLedger.Watcher watcher) implements AuctionListener {
         @Override
         public void onEvent(AuctionEvent event) {
-            Outcome outcome = event.outcome();
+            ReportedOutcome outcome = event.outcome();
             if (event.type().equals("sold")) {
                 String close = Json.object("sold", true, "winner", outcome.leader(), "priceCents", outcome.priceCents())
                         .toString();
-                watcher.saw(event.seq(), "closed", Outcome.of(close));
-            } else if (!event.type().equals("closed")) {
+                watcher.saw(event.seq(), EventKind.CLOSED, ReportedOutcome.of(close));
+            } else if (event.kind() != EventKind.CLOSED) {
                 watcher.onEvent(event);
             }
         }

@@ -13,6 +13,7 @@ import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.testing.TestProfile;
@@ -122,10 +123,10 @@ class ClusterSeedsTest {
             assertThat(seen.stream().map(AuctionEvent::seq).toList()).as(watcher.host + " sees each number once, in order").isSorted().doesNotHaveDuplicates();
             long price = 0;
             for (AuctionEvent event : seen) {
-                if (event.type().equals("bid")) {
+                if (event.kind() == EventKind.BID) {
                     Long other = order.putIfAbsent(event.seq(), event.outcome().amountCents());
                     assertThat(other == null || other == event.outcome().amountCents()).as("one order at #" + event.seq()).isTrue();
-                    if (event.outcome().result().equals("accepted")) {
+                    if (event.outcome().isAccepted()) {
                         assertThat(event.outcome().amountCents()).as("the price rises at #" + event.seq()).isGreaterThan(price);
                         price = event.outcome().amountCents();
                     }

@@ -11,6 +11,7 @@ import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.host.simulation.Faults;
@@ -257,11 +258,11 @@ class ClusterTest {
     }
 
     private static AuctionEvent closed(Bidder bidder, StartResult auction) {
-        return bidder.events.get(auction.auctionId()).stream().filter(e -> e.type().equals("closed")).findFirst().orElse(null);
+        return bidder.events.get(auction.auctionId()).stream().filter(e -> e.kind() == EventKind.CLOSED).findFirst().orElse(null);
     }
 
     private static List<Long> sequence(Bidder bidder, StartResult auction) {
-        long first = bidder.events.get(auction.auctionId()).stream().filter(e -> e.type().equals("bid")).mapToLong(AuctionEvent::seq).min().orElse(0);
+        long first = bidder.events.get(auction.auctionId()).stream().filter(e -> e.kind() == EventKind.BID).mapToLong(AuctionEvent::seq).min().orElse(0);
         return bidder.events.get(auction.auctionId()).stream().map(AuctionEvent::seq).filter(s -> s >= first).toList();
     }
 
@@ -271,7 +272,7 @@ class ClusterTest {
             for (CompletableFuture<BidResult> bid : bids) {
                 BidResult result = bid.join();
                 long seen = watcher.events.get(auction.auctionId()).stream()
-                    .filter(e -> e.seq() == result.seq() && e.type().equals("bid") && e.outcome().result().equals("accepted") == result.accepted()).count();
+                    .filter(e -> e.seq() == result.seq() && e.kind() == EventKind.BID && e.outcome().isAccepted() == result.accepted()).count();
                 assertThat(seen).as("bid #" + result.seq() + " at " + watcher.host).isEqualTo(1);
             }
         }

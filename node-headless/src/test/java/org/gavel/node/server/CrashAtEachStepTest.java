@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.trace.TraceEvent;
@@ -94,7 +95,7 @@ class CrashAtEachStepTest {
         long highest = 0;
         for (CompletableFuture<BidResult> bid : bids) {
             BidResult result = bid.join();
-            assertThat(seen.stream().filter(e -> e.type().equals("bid") && e.seq() == result.seq()).count()).as("bid #" + result.seq()).isEqualTo(1);
+            assertThat(seen.stream().filter(e -> e.kind() == EventKind.BID && e.seq() == result.seq()).count()).as("bid #" + result.seq()).isEqualTo(1);
             highest = result.accepted() ? Math.max(highest, result.outcome().amountCents()) : highest;
         }
         if (end(tove, auction).type().equals("closed")) {

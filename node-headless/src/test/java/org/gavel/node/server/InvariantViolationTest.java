@@ -10,6 +10,7 @@ import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.host.DatagramReceiver;
 import org.gavel.protocol.identity.Address;
@@ -53,7 +54,7 @@ class InvariantViolationTest {
         assertThat(cluster.alive()).hasSize(8);
         cluster.settle();
         cluster.await("the auction is whole again", () -> cluster.isWhole(auction.auctionId()), 30_000);
-        List<Long> seen = mika.events.get(auction.auctionId()).stream().filter(e -> e.type().equals("bid")).map(AuctionEvent::seq).toList();
+        List<Long> seen = mika.events.get(auction.auctionId()).stream().filter(e -> e.kind() == EventKind.BID).map(AuctionEvent::seq).toList();
         assertThat(seen).isSorted().doesNotHaveDuplicates().containsExactlyElementsOf(bids.stream().map(b -> b.join().seq()).toList());
         assertThat(bids).allMatch(b -> b.join().accepted());
     }

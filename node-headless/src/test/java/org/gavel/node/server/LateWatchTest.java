@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Random;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.EventKind;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,7 +47,7 @@ class LateWatchTest {
         cluster.run(5_000);
         long last = cents;
         List<AuctionEvent> heard = first.events.get(auction);
-        assertThat(heard.stream().filter(event -> event.type().equals("bid") && event.outcome().amountCents() > 20_000).map(event -> event.outcome().amountCents()))
+        assertThat(heard.stream().filter(event -> event.kind() == EventKind.BID && event.outcome().amountCents() > 20_000).map(event -> event.outcome().amountCents()))
             .as("seed " + seed + ", heard " + heard).hasSize(BIDS).last().isEqualTo(last);
     }
 
@@ -70,7 +71,7 @@ class LateWatchTest {
         }
         cluster.run(20_000);
         for (Bidder each : List.of(first, second)) {
-            assertThat(each.events.get(auction).stream().filter(event -> event.type().equals("bid")).map(event -> event.outcome().amountCents()))
+            assertThat(each.events.get(auction).stream().filter(event -> event.kind() == EventKind.BID).map(event -> event.outcome().amountCents()))
                 .as("seed " + seed + ", heard " + each.events + each.notices).contains(10_000L, 20_000L, 30_000L, 40_000L, 50_000L);
         }
     }

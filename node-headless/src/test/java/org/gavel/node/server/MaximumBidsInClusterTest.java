@@ -18,8 +18,8 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.Quote;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.session.SecretAmounts;
@@ -170,7 +170,8 @@ class MaximumBidsInClusterTest {
             }
         }
         shown.add(ben.events);
-        shown.add(SecretAmounts.inResult(Outcome.of(cluster.auction(auctionId).fullResult()), Uid.NOBODY)
+        shown.add(SecretAmounts.inResult(
+                        ReportedOutcome.of(cluster.auction(auctionId).fullResult()), Uid.NOBODY)
                 .json());
 
         assertThat(shown.toString())

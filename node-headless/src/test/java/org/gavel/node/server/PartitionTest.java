@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.membership.Membership;
@@ -146,7 +147,7 @@ class PartitionTest {
     }
 
     private static boolean ended(SimulatedCluster.Bidder bidder, String auctionId) {
-        return bidder.events.get(auctionId).stream().anyMatch(e -> e.type().equals("closed") || e.type().equals("cancelled"));
+        return bidder.events.get(auctionId).stream().anyMatch(e -> e.kind() == EventKind.CLOSED || e.type().equals("cancelled"));
     }
 
     private static void run(long seed) {
@@ -193,7 +194,7 @@ class PartitionTest {
 
     /** Bids behind the close are heard only by those who wait for their answers. */
     private static List<String> order(SimulatedCluster.Bidder bidder, String auctionId) {
-        return bidder.events.get(auctionId).stream().takeWhile(event -> !event.type().equals("closed")).filter(event -> event.type().equals("bid"))
+        return bidder.events.get(auctionId).stream().takeWhile(event -> event.kind() != EventKind.CLOSED).filter(event -> event.kind() == EventKind.BID)
             .map(AuctionEvent::toString).collect(Collectors.toList());
     }
 }

@@ -9,6 +9,7 @@ import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.Release;
 import org.gavel.testing.TestSeed;
@@ -53,7 +54,7 @@ class UpdateTest {
 
         assertThat(answers).hasSize(3 * NODES).allMatch(BidResult::accepted);
         List<Long> told = mika.events.get(LAMP).stream()
-                .filter(event -> event.type().equals("bid"))
+                .filter(event -> event.kind() == EventKind.BID)
                 .map(AuctionEvent::seq)
                 .toList();
         assertThat(told).isEqualTo(answers.stream().map(BidResult::seq).toList());

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
 import org.gavel.protocol.auction.SaleAction;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -23,7 +23,7 @@ class SaleSentencesTest {
             names = {"BID", "MAXIMUM", "BUY_NOW", "UNKNOWN"},
             mode = EnumSource.Mode.EXCLUDE)
     void shouldWordEveryStepOfASale(SaleAction action) {
-        assertThat(sentences.describe(Outcome.ofFields("type", action.word(), "lot", "12", "name", "Ben")))
+        assertThat(sentences.describe(ReportedOutcome.ofFields("type", action.word(), "lot", "12", "name", "Ben")))
                 .contains(" ");
     }
 
@@ -32,7 +32,7 @@ class SaleSentencesTest {
         assertThat(ClerkSyntax.help()).contains(ClerkSyntax.allWords());
     }
 
-    private static Outcome sold(int paddle) {
-        return Outcome.ofFields("type", "sold", "lot", "12", "paddle", paddle, "priceCents", 45_00);
+    private static ReportedOutcome sold(int paddle) {
+        return ReportedOutcome.ofFields("type", "sold", "lot", "12", "paddle", paddle, "priceCents", 45_00);
     }
 }

@@ -9,7 +9,7 @@ import org.gavel.desktop.feed.SentBid;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.text.Plurals;
 
@@ -91,7 +91,7 @@ final class AcceptedBids {
     }
 
     private String amount(SentBid bid) {
-        Outcome outcome = bid.answer().outcome();
+        ReportedOutcome outcome = bid.answer().outcome();
         if (!outcome.lot().isEmpty()) {
             return " on lot " + PlainText.line(outcome.lot());
         }
@@ -103,9 +103,10 @@ final class AcceptedBids {
                 line.entry().client(), line.entry().session(), line.entry().sequence());
     }
 
-    private static boolean isSame(Outcome logged, Outcome told) {
+    private static boolean isSame(ReportedOutcome logged, ReportedOutcome told) {
         return logged.isAccepted()
-                && logged.type().equals(told.type())
+                && logged.kind() == told.kind()
+                && logged.action() == told.action()
                 && logged.by().equals(told.by())
                 && logged.lot().equals(told.lot())
                 && logged.amountCents() == told.amountCents()

@@ -17,7 +17,7 @@ import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.text.PlainText;
 
@@ -143,7 +143,7 @@ final class BoardRows {
     /** Gives the auction's clock the newer of two readings: the manager's report, or the auction's latest event. */
     private static long leftMs(AuctionInfo info, AuctionProgress progress, Countdown clock, ClusterView view) {
         long reportedAtMs = view.market().atMs();
-        boolean newer = progress.leftMs() != Outcome.ABSENT
+        boolean newer = progress.leftMs() != ReportedOutcome.ABSENT
                 && (!info.isReported()
                         || progress.heardMs() > reportedAtMs
                                 && (progress.isCurrent() || progress.leftMs() < info.endsInMs()));
@@ -192,7 +192,7 @@ final class BoardRows {
 
     /** Describes the result, for example "sold to you for 70.00", "not sold: no bids" or "cancelled: ...". */
     private static String result(AuctionInfo info, SaleModel single, String leader, MoneyFormat money) {
-        Outcome closing = single.progress().closing();
+        ReportedOutcome closing = single.progress().closing();
         if (isCancelled(info, single.progress())) {
             return withReason("cancelled", closing);
         }
@@ -209,7 +209,7 @@ final class BoardRows {
         return "not sold: " + (closing.bids() == 0 ? "no bids" : "reserve not met");
     }
 
-    private static String withReason(String what, Outcome closing) {
+    private static String withReason(String what, ReportedOutcome closing) {
         String reason = closing == null || closing.reason() == null ? "" : closing.reason();
         return reason.isEmpty() || reason.startsWith(what) ? reason.isEmpty() ? what : reason : what + ": " + reason;
     }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.gavel.node.client.prompts.BidConfirmation;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.money.Money;
 
 /**
@@ -389,7 +389,7 @@ public final class BidFormModel {
      * Notes the auction's answer to the offer that was rejected last, whose reason may quote a price that will not
      * last.
      */
-    private void noteQuote(Outcome rejection) {
+    private void noteQuote(ReportedOutcome rejection) {
         boolean tooLow = offer.kind() != BidKind.BUY_NOW && LowBid.isWhyRejected(offer.cents(), rejection);
         quotedCents = tooLow ? rejection.minimumCents() : -1;
     }

@@ -1,7 +1,7 @@
 package org.gavel.desktop.screens.bidform;
 
 import org.gavel.protocol.auction.PlacedBid;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 
 /** How a bid in the clerk's log came about. */
 public enum BidOrigin {
@@ -18,7 +18,7 @@ public enum BidOrigin {
     }
 
     /** Returns the origin of one of the outcome's bids. */
-    public static BidOrigin of(PlacedBid bid, Outcome outcome) {
+    public static BidOrigin of(PlacedBid bid, ReportedOutcome outcome) {
         return bid.automatic() ? AUTOMATIC : outcome.isBuyNow() ? BUY_NOW : DIRECT;
     }
 

@@ -2,7 +2,7 @@ package org.gavel.desktop.screens.bidform;
 
 import java.util.Set;
 import org.gavel.protocol.auction.ReasonCode;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 
 /** Recognises a rejection whose reason quotes a minimum bid, which may have risen by the time that it is read. */
 public final class LowBid {
@@ -12,7 +12,7 @@ public final class LowBid {
     private LowBid() {}
 
     /** A reason of an earlier version has no code, so only its amounts can tell. */
-    public static boolean isWhyRejected(long cents, Outcome rejection) {
+    public static boolean isWhyRejected(long cents, ReportedOutcome rejection) {
         return rejection.reasonCode() == null
                 ? cents < rejection.minimumCents()
                 : CODES.contains(rejection.reasonCode());

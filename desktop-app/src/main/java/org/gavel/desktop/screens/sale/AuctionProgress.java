@@ -2,15 +2,15 @@ package org.gavel.desktop.screens.sale;
 
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.EventKind;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 
 /** How far an auction or sale has come according to its events: its place in the order, its clock and its end. */
 public final class AuctionProgress {
-    private long endsAtMs = Outcome.ABSENT;
+    private long endsAtMs = ReportedOutcome.ABSENT;
     private long timeMs;
     private long heardMs;
     private long lastSeq;
-    private Outcome closing;
+    private ReportedOutcome closing;
     private boolean current;
 
     /** @param nowMs the feed's clock */
@@ -25,8 +25,8 @@ public final class AuctionProgress {
     }
 
     /** Takes an event's outcome, or the answer to the user's bid, which may arrive before earlier events. */
-    void advance(long seq, Outcome outcome) {
-        if ((seq >= lastSeq || closing != null) && outcome.endsAtMs() != Outcome.ABSENT) {
+    void advance(long seq, ReportedOutcome outcome) {
+        if ((seq >= lastSeq || closing != null) && outcome.endsAtMs() != ReportedOutcome.ABSENT) {
             endsAtMs = outcome.endsAtMs();
         }
         lastSeq = Math.max(lastSeq, seq);
@@ -54,7 +54,7 @@ public final class AuctionProgress {
     }
 
     /** Returns the outcome that ended the auction, or null. */
-    public Outcome closing() {
+    public ReportedOutcome closing() {
         return closing;
     }
 
@@ -63,8 +63,10 @@ public final class AuctionProgress {
         return heardMs;
     }
 
-    /** Returns the time that was left at the newest event, or {@link Outcome#ABSENT} while no end is known. */
+    /** Returns the time that was left at the newest event, or {@link ReportedOutcome#ABSENT} while no end is known. */
     public long leftMs() {
-        return endsAtMs == Outcome.ABSENT || heardMs == 0 ? Outcome.ABSENT : Math.max(0, endsAtMs - timeMs);
+        return endsAtMs == ReportedOutcome.ABSENT || heardMs == 0
+                ? ReportedOutcome.ABSENT
+                : Math.max(0, endsAtMs - timeMs);
     }
 }

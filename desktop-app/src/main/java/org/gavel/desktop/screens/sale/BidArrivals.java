@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.protocol.auction.PlacedBid;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.text.PlainText;
 
 /**
@@ -19,10 +19,12 @@ import org.gavel.protocol.text.PlainText;
  * never runs fast, so each later reading of it gives a time by which the bid had been placed. The earliest one counts.
  */
 public final class BidArrivals {
-    /** @param auctionMs the auction's time, or {@link Outcome#ABSENT} if only the answer to the bid has arrived */
+    /**
+     * @param auctionMs the auction's time, or {@link ReportedOutcome#ABSENT} if only the answer to the bid has arrived
+     */
     private record Arrival(long atMs, long auctionMs, List<PlacedBid> newestFirst) {
         Arrival withReading(long readMs, long nowMs) {
-            boolean later = auctionMs != Outcome.ABSENT && auctionMs <= readMs;
+            boolean later = auctionMs != ReportedOutcome.ABSENT && auctionMs <= readMs;
             return later ? new Arrival(Math.min(atMs, nowMs - (readMs - auctionMs)), auctionMs, newestFirst) : this;
         }
     }
@@ -34,7 +36,7 @@ public final class BidArrivals {
         this.me = me;
     }
 
-    void add(long seq, Outcome outcome, long auctionMs, long nowMs) {
+    void add(long seq, ReportedOutcome outcome, long auctionMs, long nowMs) {
         List<PlacedBid> newestFirst = new ArrayList<>(outcome.placedBids());
         Collections.reverse(newestFirst);
         if (!newestFirst.isEmpty()) {

@@ -12,7 +12,7 @@ import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.text.PlainText;
 
 /** Formats lots and their events for the sale's views. */
@@ -58,7 +58,7 @@ public final class LotText {
     /**
      * Formats the bids of an event, newest first and one to a line, for example "Lot 12: Anna (paddle 17) bids 45.00".
      */
-    private static String bids(Outcome outcome, SaleModel sale) {
+    private static String bids(ReportedOutcome outcome, SaleModel sale) {
         Deque<String> lines = new ArrayDeque<>();
         for (PlacedBid bid : outcome.placedBids()) {
             String verb = outcome.purchased() > 0 ? " buys " + outcome.purchased() + " at " : " bids ";

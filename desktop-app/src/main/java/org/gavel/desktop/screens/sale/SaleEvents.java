@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.EventKind;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.relay.AuctionRelay;
 
 /** Keeps the latest events of a sale. */
@@ -28,7 +28,7 @@ public final class SaleEvents {
 
     /** Records an event. If it is an accepted bid of the user, it returns that bid's lot. */
     Optional<String> add(AuctionEvent event) {
-        Outcome outcome = event.outcome();
+        ReportedOutcome outcome = event.outcome();
         if (outcome.isAccepted() && event.kind() != EventKind.SNAPSHOT) {
             keep(accepted, event);
         }
@@ -58,7 +58,7 @@ public final class SaleEvents {
         return ownBids.stream().filter(event -> key(event.outcome()).equals(SaleLot.key(lot)));
     }
 
-    private static String key(Outcome outcome) {
+    private static String key(ReportedOutcome outcome) {
         return SaleLot.key(outcome.lot().isEmpty() ? AuctionRelay.ONLY_LOT : outcome.lot());
     }
 }

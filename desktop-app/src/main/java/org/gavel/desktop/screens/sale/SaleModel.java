@@ -19,7 +19,7 @@ import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Ledger;
@@ -111,7 +111,7 @@ public final class SaleModel {
                 && report.endsInMs() > 0
                 && report.status() != AuctionStatus.BREAK
                 && currentLot().lot().bids() == report.bids();
-        if (comparable && progress.endsAtMs() != Outcome.ABSENT) {
+        if (comparable && progress.endsAtMs() != ReportedOutcome.ABSENT) {
             arrivals.onClockRead(progress.endsAtMs() - report.endsInMs(), atMs);
         }
     }
@@ -125,7 +125,7 @@ public final class SaleModel {
         }
         if (result.seq() > 0 && result.outcome().isBid()) {
             progress.advance(result.seq(), result.outcome());
-            arrivals.add(result.seq(), result.outcome(), Outcome.ABSENT, nowMs);
+            arrivals.add(result.seq(), result.outcome(), ReportedOutcome.ABSENT, nowMs);
             hasBid |= result.accepted();
         }
         if (info != null && result.seq() > info.seq() && result.outcome().isBid()) {
@@ -155,7 +155,7 @@ public final class SaleModel {
         }
     }
 
-    private static LotInfo after(LotInfo lot, Outcome bid) {
+    private static LotInfo after(LotInfo lot, ReportedOutcome bid) {
         boolean led = bid.bids() > 0;
         return new LotInfo(
                 lot.lot(),

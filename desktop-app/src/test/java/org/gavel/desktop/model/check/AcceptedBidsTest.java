@@ -7,7 +7,7 @@ import org.gavel.desktop.feed.AuctionLog;
 import org.gavel.desktop.feed.SentBid;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
 import org.junit.jupiter.api.Test;
@@ -58,7 +58,7 @@ class AcceptedBidsTest {
                 accepted(cents));
     }
 
-    private static Outcome accepted(long cents) {
-        return Outcome.ofFields("type", "bid", "result", "accepted", "amountCents", cents);
+    private static ReportedOutcome accepted(long cents) {
+        return ReportedOutcome.ofFields("type", "bid", "result", "accepted", "amountCents", cents);
     }
 }

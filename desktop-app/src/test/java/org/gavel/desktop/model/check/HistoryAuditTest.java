@@ -8,7 +8,7 @@ import org.gavel.desktop.testing.FakeHistories;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.junit.jupiter.api.Test;
 
 class HistoryAuditTest {
@@ -36,7 +36,7 @@ class HistoryAuditTest {
 
     @Test
     void shouldFailAMissingBidOnlyIfTheHistoryClaimsToBeComplete() {
-        Outcome accepted = Outcome.of(
+        ReportedOutcome accepted = ReportedOutcome.of(
                 """
                 {"type":"bid","result":"accepted","by":"0000000000000007","leader":"0000000000000007",
                 "amountCents":500,"priceCents":500,"bids":1}""");

@@ -9,7 +9,7 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 
 /** Auctions as tests need them. */
 final class Auctions {
@@ -38,7 +38,7 @@ final class Auctions {
     }
 
     static AuctionEvent event(String auctionId, long seq, long timeMs, String json) {
-        return AuctionEvent.of(auctionId, seq, timeMs, Outcome.of(json), false);
+        return AuctionEvent.of(auctionId, seq, timeMs, ReportedOutcome.of(json), false);
     }
 
     static AuctionEvent bid(String auctionId, long seq, long timeMs, String by, String name, long cents) {

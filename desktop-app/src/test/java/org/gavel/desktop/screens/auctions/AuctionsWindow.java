@@ -11,7 +11,7 @@ import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.junit.jupiter.api.AfterEach;
 import org.testfx.api.FxRobot;
 
@@ -62,7 +62,7 @@ abstract class AuctionsWindow {
     static BidResult answer(long seq, String result, long price, String reason) {
         return new BidResult(
                 seq,
-                Outcome.of(
+                ReportedOutcome.of(
                         "{\"type\":\"bid\",\"result\":\"" + result + "\",\"priceCents\":" + price + ",\"minimumCents\":"
                                 + (price + 500) + (reason.isEmpty() ? "" : ",\"reason\":\"" + reason + "\"") + "}"));
     }

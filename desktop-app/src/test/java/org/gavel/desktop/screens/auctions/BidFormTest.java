@@ -14,7 +14,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.NoAnswerException;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.wire.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class BidFormTest extends AuctionsWindow {
                 Json.object("type", "bid", "result", "rejected", "priceCents", 7_000, "minimumCents", 7_500);
         return new BidResult(
                 9,
-                Outcome.of(ReasonCode.BID_TOO_LOW
+                ReportedOutcome.of(ReasonCode.BID_TOO_LOW
                         .with(6_000, 7_000, 500, 7_500)
                         .addTo(outcome)
                         .toString()));

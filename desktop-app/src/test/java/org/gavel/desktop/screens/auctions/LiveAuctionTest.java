@@ -32,6 +32,7 @@ import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.ClientSettings;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.money.Money;
@@ -63,8 +64,8 @@ class LiveAuctionTest {
 
         @Override
         public void onEvent(AuctionEvent event) {
-            if (event.type().equals("bid")) {
-                bids.add(new Told(event.seq(), event.outcome().amountCents(), event.outcome().result().equals("accepted")));
+            if (event.kind() == EventKind.BID) {
+                bids.add(new Told(event.seq(), event.outcome().amountCents(), event.outcome().isAccepted()));
             }
         }
 

@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.auctions;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -13,8 +14,9 @@ import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
 
 /**
@@ -26,7 +28,7 @@ final class ScriptedAuction implements AuctionListener {
     private final Map<String, BidderInfo> bidders = new LinkedHashMap<>();
     private JsonObject item = new JsonObject();
     private String seller = "";
-    private Outcome standing;
+    private ReportedOutcome standing;
 
     private ScriptedAuction(AuctionListener listener) {
         this.listener = listener;
@@ -39,17 +41,19 @@ final class ScriptedAuction implements AuctionListener {
 
     @Override
     public void onEvent(AuctionEvent event) {
-        Outcome outcome = event.outcome();
-        boolean accepted = outcome.result().equals("accepted");
-        if (event.type().equals("snapshot")) {
+        ReportedOutcome outcome = event.outcome();
+        boolean accepted = outcome.isAccepted();
+        if (event.kind() == EventKind.SNAPSHOT) {
             restore(outcome);
-        } else if (event.type().equals("left")) {
+        } else if (event.kind() == EventKind.LEFT) {
             bidders.remove(outcome.by());
         } else if (accepted && !outcome.by().isEmpty()) {
             bidders.put(outcome.by(), new BidderInfo(0, outcome.by(), outcome.name(), outcome.isBid() ? 1 : 0, null));
         }
-        boolean closed = event.type().equals("closed");
-        standing = closed || event.type().equals("joined") && standing == null || outcome.priceCents() != Outcome.ABSENT
+        boolean closed = event.kind() == EventKind.CLOSED;
+        standing = closed
+                        || event.kind() == EventKind.JOINED && standing == null
+                        || outcome.priceCents() != ReportedOutcome.ABSENT
                 ? outcome
                 : standing;
         SaleInfo sale = standing == null ? null : sale(event, closed);
@@ -61,12 +65,12 @@ final class ScriptedAuction implements AuctionListener {
         }
     }
 
-    private void restore(Outcome snapshot) {
-        item = JsonParser.parseString(snapshot.text("item", "{}")).getAsJsonObject();
-        seller = snapshot.text("seller", "");
+    private void restore(ReportedOutcome snapshot) {
+        JsonObject state = JsonParser.parseString(snapshot.json()).getAsJsonObject();
+        item = state.has("item") ? state.getAsJsonObject("item") : new JsonObject();
+        seller = state.has("seller") ? state.get("seller").getAsString() : "";
         bidders.clear();
-        for (JsonElement one :
-                JsonParser.parseString(snapshot.text("participants", "[]")).getAsJsonArray()) {
+        for (JsonElement one : state.has("participants") ? state.getAsJsonArray("participants") : new JsonArray()) {
             JsonObject bidder = one.getAsJsonObject();
             String id = bidder.get("uid").getAsString();
             bidders.put(

@@ -12,7 +12,8 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.client.AuctionEvent;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.EventKind;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -97,7 +98,7 @@ class SellerTest extends AuctionsWindow {
     }
 
     private static AuctionEvent snapshot(long seq, String json) {
-        return new AuctionEvent("lamp-1", seq, 0, Outcome.of(json), false, "snapshot");
+        return new AuctionEvent("lamp-1", seq, 0, ReportedOutcome.of(json), false, EventKind.SNAPSHOT);
     }
 
     private final class TwoBidders implements FeedSource {

@@ -6,7 +6,7 @@ import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.bidform.BidStanding.Options;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,7 +40,8 @@ class MaximumAndBuyNowTest {
     private void answer(String leader) {
         form.answered(new BidResult(
                 7,
-                Outcome.of("{\"type\":\"bid\",\"result\":\"accepted\",\"by\":\"me\",\"leader\":\"" + leader + "\"}")));
+                ReportedOutcome.of(
+                        "{\"type\":\"bid\",\"result\":\"accepted\",\"by\":\"me\",\"leader\":\"" + leader + "\"}")));
     }
 
     @ParameterizedTest

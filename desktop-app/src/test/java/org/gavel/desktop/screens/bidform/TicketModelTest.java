@@ -6,7 +6,7 @@ import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.bidform.BidFormModel.Phase;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +37,7 @@ class TicketModelTest {
     }
 
     private static BidResult result(long seq, String outcome) {
-        return new BidResult(seq, Outcome.of(outcome));
+        return new BidResult(seq, ReportedOutcome.of(outcome));
     }
 
     private static BidResult accepted(long seq, long priceCents) {

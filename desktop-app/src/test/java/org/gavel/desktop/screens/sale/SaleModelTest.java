@@ -9,8 +9,9 @@ import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.protocol.client.AuctionEvent;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.junit.jupiter.api.Test;
 
 class SaleModelTest {
@@ -99,7 +100,7 @@ class SaleModelTest {
                 "evening-1",
                 5,
                 0,
-                Outcome.of("{\"type\":\"bid\",\"result\":\"accepted\",\"lot\":\"1\",\"by\":\"" + SampleSale.ME
+                ReportedOutcome.of("{\"type\":\"bid\",\"result\":\"accepted\",\"lot\":\"1\",\"by\":\"" + SampleSale.ME
                         + "\",\"amountCents\":1000}"),
                 true);
         sale.update(List.of(own), lots.bid(1, SampleSale.NOA, 2_000).info(), 0);
@@ -170,8 +171,8 @@ class SaleModelTest {
     void shouldDescribeTheClosingOfOneLotAndOfAllLots() {
         update(SampleSale.waiting("silent", 2, SampleSale.ME).open(1).open(2));
         String closing = "{\"type\":\"close-lots\",\"result\":\"accepted\"";
-        AuctionEvent one = AuctionEvent.of("evening-1", 9, 0, Outcome.of(closing + ",\"lot\":\"2\"}"), true);
-        AuctionEvent all = AuctionEvent.of("evening-1", 10, 0, Outcome.of(closing + "}"), true);
+        AuctionEvent one = AuctionEvent.of("evening-1", 9, 0, ReportedOutcome.of(closing + ",\"lot\":\"2\"}"), true);
+        AuctionEvent all = AuctionEvent.of("evening-1", 10, 0, ReportedOutcome.of(closing + "}"), true);
         sale.update(List.of(one, all), null, 0);
         assertThat(sale.events().accepted().stream().map(event -> LotText.describe(event, sale)))
                 .containsExactly("Bidding on all open lots is closed", "Bidding on lot 2 is closed");
@@ -218,7 +219,8 @@ class SaleModelTest {
                 "evening-1",
                 9,
                 0,
-                Outcome.of("{\"type\":\"undo\",\"result\":\"accepted\",\"lot\":\"1\",\"reason\":\"wrong paddle\"}"),
+                ReportedOutcome.of(
+                        "{\"type\":\"undo\",\"result\":\"accepted\",\"lot\":\"1\",\"reason\":\"wrong paddle\"}"),
                 false);
         sale.update(List.of(undo), lots.bid(1, SampleSale.NOA, 2_000).info(), 0);
         assertThat(notifications())
@@ -231,7 +233,7 @@ class SaleModelTest {
         update(SampleSale.waiting("live", 1, SampleSale.ME));
         String json =
                 "{\"type\":\"sold\",\"result\":\"accepted\",\"lot\":\"1\",\"paddle\":7,\"priceCents\":4000,\"leaderName\":\"\"}";
-        AuctionEvent sold = new AuctionEvent("sale-1", 9, 0, Outcome.of(json), false, "sold");
+        AuctionEvent sold = new AuctionEvent("sale-1", 9, 0, ReportedOutcome.of(json), false, EventKind.OTHER);
 
         assertThat(LotText.describe(sold, sale)).endsWith(" to paddle 7 for 40.00");
         sale.guests(Map.of(7, "Mika"));

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class UnansweredBidTest {
     private static AuctionEvent bid(long seq, String by, String result) {
         String json = "{\"type\":\"bid\",\"result\":\"" + result + "\",\"by\":\"" + by
                 + "\",\"amountCents\":6000,\"reason\":\"too low\"}";
-        return AuctionEvent.of("lamp-1", seq, 0, Outcome.of(json), false);
+        return AuctionEvent.of("lamp-1", seq, 0, ReportedOutcome.of(json), false);
     }
 
     private static SaleInfo lot(String state, String leader, long cents) {
@@ -66,7 +66,7 @@ class UnansweredBidTest {
                 "lamp-1",
                 7,
                 0,
-                Outcome.of(bid(7, ME, "accepted").outcome().json().replace("6000", "7000")),
+                ReportedOutcome.of(bid(7, ME, "accepted").outcome().json().replace("6000", "7000")),
                 false);
         assertThat(after(lot("sold", ME, 7_000), bid(6, ME, "accepted"), later))
                 .contains(new UnansweredBid.Resolution(true, "Your bid of 60.00 was accepted"));

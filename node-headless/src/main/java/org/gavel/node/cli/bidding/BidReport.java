@@ -3,7 +3,7 @@ package org.gavel.node.cli.bidding;
 import com.google.gson.JsonObject;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.money.Money;
 import org.gavel.protocol.wire.Json;
 
@@ -77,6 +77,6 @@ record BidReport(String auction, BidKind kind, long amountCents, BidResult resul
     }
 
     private static Long known(long cents) {
-        return cents == Outcome.ABSENT ? null : cents;
+        return cents == ReportedOutcome.ABSENT ? null : cents;
     }
 }

@@ -6,8 +6,8 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.money.Money;
 import org.gavel.protocol.text.PlainText;
 import picocli.CommandLine.Command;
@@ -40,7 +40,7 @@ public final class EndCommand extends BidderCommand {
         if (!result.accepted()) {
             throw new RefusedException(result.reason());
         }
-        Outcome end = result.outcome();
+        ReportedOutcome end = result.outcome();
         String fate = end.sold()
                 ? "sold to " + end.winnerName() + " for " + Money.format(end.priceCents())
                 : "not sold (" + end.reason() + ")";

@@ -17,7 +17,7 @@ import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.EventKind;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.money.Money;
 import org.gavel.protocol.wire.Json;
 
@@ -51,12 +51,12 @@ public final class EventLines {
     }
 
     private static String sentence(AuctionEvent event) {
-        Outcome outcome = event.outcome();
+        ReportedOutcome outcome = event.outcome();
         return switch (event.kind()) {
-            case SNAPSHOT -> outcome.text("sale", null) == null ? "so far" + standing(outcome)
+            case SNAPSHOT -> !outcome.isSale() ? "so far" + standing(outcome)
                 : "so far: lots sold for " + Money.format(outcome.priceCents()) + " in total; 'sale " + event.auctionId() + "' shows all lots";
             case OPENED -> event.auctionId() + " is open" + standing(outcome);
-            case JOINED -> who(outcome) + (outcome.result().equals("rejected") ? " cannot join: " + outcome.reason() : " joined");
+            case JOINED -> who(outcome) + (outcome.isRejected() ? " cannot join: " + outcome.reason() : " joined");
             case LEFT -> who(outcome) + " left";
             case BID -> bid(outcome);
             case EXTENDED -> "the end moves to " + Durations.clock(outcome.endsAtMs());
@@ -67,11 +67,11 @@ public final class EventLines {
 
     /** A clerk's slip is nobody else's business. */
     static boolean isOfInterest(AuctionEvent event) {
-        return event.own() || !event.outcome().result().equals("rejected") || Set.of(EventKind.BID, EventKind.JOINED, EventKind.LEFT).contains(event.kind());
+        return event.own() || !event.outcome().isRejected() || Set.of(EventKind.BID, EventKind.JOINED, EventKind.LEFT).contains(event.kind());
     }
 
     /** A clerk's word, or the clock's. */
-    private static String ofSale(String type, Outcome outcome) {
+    private static String ofSale(String type, ReportedOutcome outcome) {
         if (outcome.isRejected()) {
             return "'" + type + "' is refused: " + outcome.reason();
         }
@@ -79,21 +79,21 @@ public final class EventLines {
         return sentence.isEmpty() ? type : sentence;
     }
 
-    private static String standing(Outcome outcome) {
+    private static String standing(ReportedOutcome outcome) {
         String leader = outcome.leaderName().isEmpty() ? "" : " by " + outcome.leaderName();
-        String end = outcome.endsAtMs() == Outcome.ABSENT ? "" : ", ends at " + Durations.clock(outcome.endsAtMs());
-        return outcome.priceCents() == Outcome.ABSENT ? "" : ": " + Money.format(outcome.priceCents()) + leader + end;
+        String end = outcome.endsAtMs() == ReportedOutcome.ABSENT ? "" : ", ends at " + Durations.clock(outcome.endsAtMs());
+        return outcome.priceCents() == ReportedOutcome.ABSENT ? "" : ": " + Money.format(outcome.priceCents()) + leader + end;
     }
 
-    private static String bid(Outcome outcome) {
+    private static String bid(ReportedOutcome outcome) {
         String amount = Money.format(Math.max(0, outcome.amountCents())) + (outcome.lot().isEmpty() ? "" : " for lot " + outcome.lot());
         if (outcome.isBuyNow()) {
             return buyNow(outcome);
         }
-        if (!outcome.result().equals("accepted")) {
+        if (!outcome.isAccepted()) {
             return who(outcome) + " bids " + amount + ", rejected: " + outcome.reason();
         }
-        String next = outcome.minimumCents() == Outcome.ABSENT ? "" : "; next at least " + Money.format(outcome.minimumCents());
+        String next = outcome.minimumCents() == ReportedOutcome.ABSENT ? "" : "; next at least " + Money.format(outcome.minimumCents());
         List<PlacedBid> placed = outcome.placedBids();
         if (placed.size() < 2) {
             return who(outcome) + " bids " + amount + " and is winning" + next;
@@ -106,19 +106,19 @@ public final class EventLines {
             + " for " + placed.get(0).shownName() + next;
     }
 
-    private static String buyNow(Outcome outcome) {
+    private static String buyNow(ReportedOutcome outcome) {
         String what = outcome.lot().isEmpty() ? "it" : "lot " + outcome.lot();
-        return outcome.result().equals("accepted") ? who(outcome) + " buys " + what + " now for " + Money.format(outcome.priceCents())
+        return outcome.isAccepted() ? who(outcome) + " buys " + what + " now for " + Money.format(outcome.priceCents())
             : who(outcome) + " tries to buy " + what + " now, rejected: " + outcome.reason();
     }
 
     /** Only a result that an earlier release stored without a code has to be recognised by its sentence. */
-    private static boolean endsSale(Outcome outcome) {
-        return outcome.reasonCode() != null ? outcome.reasonCode().equals(ReasonCode.LOTS_SOLD.code())
+    private static boolean endsSale(ReportedOutcome outcome) {
+        return outcome.reasonCode() != null ? outcome.hasReason(ReasonCode.LOTS_SOLD)
             : outcome.reason() != null && LOTS_SOLD.matcher(outcome.reason()).matches();
     }
 
-    private static String closed(Outcome outcome) {
+    private static String closed(ReportedOutcome outcome) {
         if (endsSale(outcome)) {
             return "closed: " + outcome.reason();
         }
@@ -132,7 +132,7 @@ public final class EventLines {
         return "closed: sold to " + winner + " for " + Money.format(Math.max(0, outcome.priceCents()));
     }
 
-    private static String who(Outcome outcome) {
+    private static String who(ReportedOutcome outcome) {
         if (!outcome.name().isEmpty()) {
             return outcome.name();
         }

@@ -6,7 +6,7 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.Unit;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.replication.CommandMeter;
 import org.gavel.protocol.wire.LogEntry;
 
@@ -71,14 +71,14 @@ final class BidMeter implements CommandMeter {
     @Override
     public void onCommitted(LogEntry entry, byte[] outcome) {
         Long sinceNs = arrivalsNs.poll();
-        Outcome result = Outcome.of(outcome);
+        ReportedOutcome result = ReportedOutcome.of(outcome);
         if (sinceNs != null && result.isBid()) {
             latency.observe(Unit.nanosToSeconds(System.nanoTime() - sinceNs));
             count(result, entry.timeMs());
         }
     }
 
-    private void count(Outcome bid, long atMs) {
+    private void count(ReportedOutcome bid, long atMs) {
         if (bid.isAccepted()) {
             accepted.inc();
         } else if (atMs >= bid.endsAtMs()) {

@@ -2,7 +2,7 @@ package org.gavel.node.server.auction;
 
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.state.AuctionState;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.client.requests.ReplicaSummary;
 import org.gavel.protocol.messages.LogTail;
@@ -14,17 +14,17 @@ final class ReplicaSummaries {
 
     static ReplicaSummary of(AuctionReplica replica, ReplicaSummary.Quorum quorum) {
         ReplicatedGroup log = replica.log();
-        Outcome[] lastBid = {null};
+        ReportedOutcome[] lastBid = {null};
         AuctionState state = replica.stateWithUncommitted(outcome -> {
             if (isAcceptedBid(outcome)) {
-                lastBid[0] = Outcome.of(outcome);
+                lastBid[0] = ReportedOutcome.of(outcome);
             }
         });
         LogTail.Bid stored = replica.tail().lastBid();
         boolean mayRevealMaximum = stored != null && stored.amountCents() == 0;
         for (long index = log.committedIndex(); lastBid[0] == null && index >= log.firstIndex(); index--) {
             if (isAcceptedBid(log.outcome(index))) {
-                lastBid[0] = Outcome.of(log.outcome(index));
+                lastBid[0] = ReportedOutcome.of(log.outcome(index));
             }
         }
         Item item = (state.terms() == null ? replica.terms() : state.terms()).item();
@@ -44,7 +44,7 @@ final class ReplicaSummaries {
     }
 
     private static boolean isAcceptedBid(byte[] json) {
-        Outcome outcome = Outcome.of(json);
+        ReportedOutcome outcome = ReportedOutcome.of(json);
         return outcome.isBid() && outcome.isAccepted();
     }
 }

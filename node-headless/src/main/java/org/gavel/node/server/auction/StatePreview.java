@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.gavel.node.server.state.AuctionMachine;
 import org.gavel.protocol.auction.state.AuctionState;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.messages.LogTail;
 import org.gavel.protocol.wire.LogEntry;
@@ -23,7 +23,7 @@ final class StatePreview {
     /** The indexes of the uncommitted entries that would place a bid or buy something. */
     private final Deque<Long> bids = new ArrayDeque<>();
 
-    private Outcome lastBid;
+    private ReportedOutcome lastBid;
 
     private AuctionMachine ahead;
     /** The last entry that the copy has applied. Its checksum covers all earlier ones. */
@@ -54,7 +54,7 @@ final class StatePreview {
             applied = log.apply(index);
             byte[] json = ahead.apply(applied);
             outcomes.accept(json);
-            Outcome outcome = Outcome.of(json);
+            ReportedOutcome outcome = ReportedOutcome.of(json);
             if (outcome.isAccepted() && (outcome.isBid() || outcome.purchased() > 0)) {
                 bids.addLast(index);
                 lastBid = outcome;

@@ -17,7 +17,7 @@ import org.gavel.node.server.state.SalvagedRing;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.EventSnapshot;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.replication.ReplayedLog;
@@ -54,7 +54,7 @@ public final class EventCopy {
         String[] lastBid = {""};
         try {
             ReplayedLog.replay(kept.log(), isRing ? new RingState() : new AuctionMachine(), (entry, json) -> {
-                        if (!isRing && isAcceptedBid(Outcome.of(json.json()))) {
+                        if (!isRing && isAcceptedBid(ReportedOutcome.of(json.json()))) {
                             lastBid[0] = new String(json.json(), StandardCharsets.UTF_8);
                         }
                     })
@@ -65,7 +65,7 @@ public final class EventCopy {
         }
     }
 
-    static boolean isAcceptedBid(Outcome outcome) {
+    static boolean isAcceptedBid(ReportedOutcome outcome) {
         return outcome.isBid() && outcome.isAccepted();
     }
 

@@ -27,7 +27,7 @@ import org.gavel.protocol.auction.sale.SaleSnapshot;
 import org.gavel.protocol.auction.state.AuctionSnapshot;
 import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.EventSnapshot;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.context.PersistentState;
 import org.gavel.protocol.host.Store;
@@ -181,11 +181,11 @@ public final class RestorableEvent {
     }
 
     /** Returns the last bid of an unfinished auction, if its log has shown one that still stands. */
-    Optional<Outcome> lastBid(DirectoryEntry auction) {
+    Optional<ReportedOutcome> lastBid(DirectoryEntry auction) {
         return Optional.ofNullable(sources.get(auction.assignment().group()))
                 .map(EventCopy.Log::lastBid)
                 .filter(json -> !json.isEmpty())
-                .map(Outcome::of)
+                .map(ReportedOutcome::of)
                 .filter(bid -> !histories
                         .getOrDefault(auction.auctionId(), new BidHistory())
                         .hasStruck(bid.lot(), SurvivingReplica.centsOf(bid)));

@@ -13,7 +13,8 @@ import org.gavel.node.client.Waiting;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.ClientException;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.EventKind;
+import org.gavel.protocol.client.ReportedOutcome;
 
 /**
  * The books of one auction, kept outside of the cluster: every bid that was made, its answer, and the orders that watching clients saw.
@@ -33,14 +34,14 @@ public final class BidLedger {
     private record Answer(boolean accepted, long seq) { }
 
     /** Part of an event that the verdict needs. */
-    private record Seen(long seq, String type, Key bid, boolean accepted, long priceCents) { }
+    private record Seen(long seq, EventKind kind, Key bid, boolean accepted, long priceCents) { }
 
     /** The order as one watching client saw it. */
     public final class Watcher implements AuctionListener {
         private final String name;
         private final List<Seen> order = new ArrayList<>();
         private final List<String> complaints = new ArrayList<>();
-        private Outcome closed;
+        private ReportedOutcome closed;
         private boolean ended;
 
         private Watcher(String name) {
@@ -49,7 +50,7 @@ public final class BidLedger {
 
         @Override
         public void onEvent(AuctionEvent event) {
-            saw(event.seq(), event.type(), event.outcome());
+            saw(event.seq(), event.kind(), event.outcome());
         }
 
         /** Number of the newest event it heard; 0 before the first. */
@@ -58,25 +59,25 @@ public final class BidLedger {
         }
 
         /** The same as {@link #onEvent}, for a client of another process, which tells what it heard. */
-        public void saw(long seq, String type, Outcome outcome) {
+        public void saw(long seq, EventKind kind, ReportedOutcome outcome) {
             synchronized (BidLedger.this) {
                 Seen last = order.isEmpty() ? null : order.get(order.size() - 1);
-                if (last != null && (type.equals("snapshot") || seq <= last.seq())) {
-                    complaints.add(name + " received event " + seq + " (" + type + ") after event " + last.seq());
+                if (last != null && (kind == EventKind.SNAPSHOT || seq <= last.seq())) {
+                    complaints.add(name + " received event " + seq + " (" + kind.word() + ") after event " + last.seq());
                 }
-                boolean isAccepted = "accepted".equals(outcome.result());
-                if (closed != null && type.equals("bid")) {
+                boolean isAccepted = outcome.isAccepted();
+                if (closed != null && kind == EventKind.BID) {
                     // Who still waits for answers hears on; the order that all share ends with the close.
                     if (isAccepted) {
                         complaints.add(name + " saw a bid accepted after the close, at number " + seq);
                     }
                     return;
                 }
-                order.add(new Seen(seq, type, new Key(outcome.by(), outcome.amountCents()), isAccepted, outcome.priceCents()));
-                if (this == watchers.get(0) && type.equals("bid") && isAccepted) {
+                order.add(new Seen(seq, kind, new Key(outcome.by(), outcome.amountCents()), isAccepted, outcome.priceCents()));
+                if (this == watchers.get(0) && kind == EventKind.BID && isAccepted) {
                     standing = new Standing(standing.bids() + 1, outcome.amountCents(), outcome.name());
                 }
-                closed = type.equals("closed") ? outcome : closed;
+                closed = kind == EventKind.CLOSED ? outcome : closed;
                 BidLedger.this.notifyAll();
             }
         }
@@ -98,7 +99,7 @@ public final class BidLedger {
         }
 
         private List<Seen> bids() {
-            return order.stream().filter(seen -> seen.type().equals("bid")).toList();
+            return order.stream().filter(seen -> seen.kind() == EventKind.BID).toList();
         }
     }
 
@@ -208,9 +209,9 @@ public final class BidLedger {
             complaints.add(unanswered + " bids were never answered: " + bids.entrySet().stream().filter(bid -> bid.getValue().isEmpty())
                 .map(bid -> bid.getKey() + seenAt(bid.getKey())).limit(COMPLAINTS_MAX).toList());
         }
-        Outcome closed = watchers.isEmpty() ? null : watchers.get(0).closed;
+        ReportedOutcome closed = watchers.isEmpty() ? null : watchers.get(0).closed;
         checkWinner(closed, complaints);
-        Outcome end = closed == null ? Outcome.of("{}") : closed;
+        ReportedOutcome end = closed == null ? ReportedOutcome.of("{}") : closed;
         return new Verdict(bids.size(), accepted, bids.size() - accepted - unanswered, unanswered, lost, doubled, end.winner(), end.winnerName(),
             Math.max(0, end.priceCents()), complaints.subList(0, Math.min(COMPLAINTS_MAX, complaints.size())));
     }
@@ -292,7 +293,7 @@ public final class BidLedger {
         }
     }
 
-    private void checkWinner(Outcome outcome, List<String> complaints) {
+    private void checkWinner(ReportedOutcome outcome, List<String> complaints) {
         if (outcome == null) {
             complaints.add("no client saw the auction close");
             return;

@@ -11,8 +11,9 @@ import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.JoinResult;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.identity.Uid;
 
 /** Wants the item: bids the minimum whenever somebody else leads, after a moment's thought, until the auction is over. */
@@ -70,12 +71,12 @@ public final class Bidder implements AuctionListener {
 
     @Override
     public synchronized void onEvent(AuctionEvent event) {
-        Outcome outcome = event.outcome();
+        ReportedOutcome outcome = event.outcome();
         minimumCents = Math.max(minimumCents, outcome.minimumCents());
-        if (event.type().equals("bid") && outcome.result().equals("accepted")) {
+        if (event.kind() == EventKind.BID && outcome.isAccepted()) {
             leader = outcome.by();
         }
-        over |= event.type().equals("closed");
+        over |= event.kind() == EventKind.CLOSED;
     }
 
     @Override

@@ -15,6 +15,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.gavel.node.verification.linearizability.HistoryEvent.Type;
+import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.SaleWord;
@@ -24,8 +25,8 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.LeaveResult;
-import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.session.SecretAmounts;
 import org.gavel.protocol.identity.Uid;
@@ -201,7 +202,7 @@ public final class HistoryRecorder implements Closeable {
         }
     }
 
-    private void noteSameBill(Call call, Outcome outcome) {
+    private void noteSameBill(Call call, ReportedOutcome outcome) {
         if (SAME_BILL.stream().anyMatch(code -> code.equals(outcome.reasonCode()))) {
             amended(call.auction.split("/")[0], outcome.lot());
         }
@@ -234,8 +235,8 @@ public final class HistoryRecorder implements Closeable {
         switch (event.kind()) {
             case SNAPSHOT -> learnTerms(result.auction, event.outcome());
             case CLOSED -> {
-                Outcome end = event.outcome();
-                boolean cancelled = end.type().equals("cancelled");
+                ReportedOutcome end = event.outcome();
+                boolean cancelled = end.kind() == EntryKind.CANCELLED;
                 // The INM's word when all nodes of an auction are gone: it knows no standing, and its zeros claim none.
                 boolean standing = !cancelled || end.endsAtMs() > 0;
                 returned(result, Type.OK, new Answer(true, event.seq(), standing ? end.priceCents() : Answer.ABSENT, Answer.ABSENT,
@@ -248,29 +249,29 @@ public final class HistoryRecorder implements Closeable {
     }
 
     private static Answer answer(BidResult result) {
-        Outcome outcome = result.outcome();
+        ReportedOutcome outcome = result.outcome();
         return new Answer(result.accepted(), result.seq(), outcome.priceCents(), outcome.minimumCents(), outcome.bids(),
-            uid(outcome.text("leader", null)), false, false);
+            outcome.bids() == ReportedOutcome.ABSENT ? null : uid(outcome.leader()), false, false);
     }
 
     private static Uid uid(String hex) {
-        return hex == null ? null : hex.isEmpty() ? Uid.NOBODY : Uid.parseHex(hex);
+        return hex.isEmpty() ? Uid.NOBODY : Uid.parseHex(hex);
     }
 
-    private void learnTerms(String auction, Outcome snapshot) {
-        String item = snapshot.text("item", "");
-        if (item.isEmpty()) {
-            return;
-        }
+    private void learnTerms(String auction, ReportedOutcome snapshot) {
         try {
-            JsonFields prices = JsonFields.of(JsonFields.element(item, "the item"), "the item");
+            JsonFields state = JsonFields.of(JsonFields.element(snapshot.json(), "the snapshot"), "the snapshot");
+            if (!state.has("item")) {
+                return;
+            }
+            JsonFields prices = state.object("item", "the item");
             if (prices.has("sale")) {
                 terms(auction, SaleRules.of(Item.fromJson(prices).sale()));
                 return;
             }
             Terms known = new Terms(prices.number("startPriceCents"), prices.number("incrementCents"), prices.numberOr("reserveCents", null),
-                uid(snapshot.text("seller", "")), prices.numberOr("buyNowCents", null));
-            boolean isHidden = known.reserveCents() == null && snapshot.text(SecretAmounts.RESERVE_MET, null) != null;
+                state.has("seller") ? state.uid("seller") : Uid.NOBODY, prices.numberOr("buyNowCents", null));
+            boolean isHidden = known.reserveCents() == null && state.has(SecretAmounts.RESERVE_MET);
             terms(auction, Json.add(known.toJson(), Terms.RESERVE_HIDDEN, isHidden ? true : null));
         } catch (MalformedException e) {
             synchronized (this) {

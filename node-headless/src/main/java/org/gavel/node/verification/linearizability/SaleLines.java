@@ -8,7 +8,7 @@ import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
@@ -82,7 +82,7 @@ final class SaleLines {
      * sale.
      */
     static Answer answer(BidResult result) {
-        Outcome outcome = result.outcome();
+        ReportedOutcome outcome = result.outcome();
         return outcome.lot().isEmpty()
                 ? new Answer(
                         result.accepted(),

@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import org.gavel.node.cli.Program;
 import org.gavel.node.cli.Terminal;
 import org.gavel.protocol.client.AuctionEvent;
-import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.Quote;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.trace.TraceEvent;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -201,7 +201,7 @@ class MaximumCommandsTest {
 
         assertThat(List.of("bid 1 48 120", "bid 1 48 300", "buy 2 48"))
                 .map(slip -> terminal.run("clerk eve-1 " + slip + " --as clara --json"))
-                .map(json -> EventLines.text(AuctionEvent.of("eve-1", 1, 0, Outcome.of(json), false))
+                .map(json -> EventLines.text(AuctionEvent.of("eve-1", 1, 0, ReportedOutcome.of(json), false))
                         .substring(7))
                 .containsExactly(
                         "paddle 48 bids 120.00 for lot 1 and is outbid at once; ada is winning at 130.00; "

@@ -7,8 +7,8 @@ import java.util.List;
 import org.gavel.node.cli.Program;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.NoAnswerException;
-import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.junit.jupiter.api.Test;
 
 /** The shell's script mode. */
@@ -200,6 +200,6 @@ class ShellTest {
     }
 
     private static AuctionEvent event(long seq, String outcome) {
-        return AuctionEvent.of("lamp-3", seq, 0, Outcome.of(outcome), false);
+        return AuctionEvent.of("lamp-3", seq, 0, ReportedOutcome.of(outcome), false);
     }
 }

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.EventKind;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,7 @@ class BidLedgerTest {
     void twoWatch() {
         first = ledger.watcher("watcher 1");
         second = ledger.watcher("watcher 2");
-        both(1, "snapshot", "{\"type\":\"snapshot\"}");
+        both(1, EventKind.SNAPSHOT, "{\"type\":\"snapshot\"}");
     }
 
     @Test
@@ -140,7 +141,7 @@ class BidLedgerTest {
     @Test
     void shouldComplainOfASnapshotThatSkipsWhatAWatcherShouldHaveHeard() {
         bid(MIKA, 100, true, 2);
-        first.saw(9, "snapshot", Outcome.of("{\"type\":\"snapshot\"}"));
+        first.saw(9, EventKind.SNAPSHOT, ReportedOutcome.of("{\"type\":\"snapshot\"}"));
         close(10, MIKA, 100);
 
         assertThat(ledger.verdict().complaints()).anyMatch(c -> c.contains("received event 9 (snapshot) after event 2"));
@@ -161,15 +162,15 @@ class BidLedgerTest {
     }
 
     private static void saw(BidLedger.Watcher watcher, long seq, String by, long amountCents, String result) {
-        watcher.saw(seq, "bid", Outcome.of("{\"type\":\"bid\",\"result\":\"" + result + "\",\"by\":\"" + by + "\",\"amountCents\":" + amountCents + "}"));
+        watcher.saw(seq, EventKind.BID, ReportedOutcome.of("{\"type\":\"bid\",\"result\":\"" + result + "\",\"by\":\"" + by + "\",\"amountCents\":" + amountCents + "}"));
     }
 
     private void close(long seq, String winner, long priceCents) {
-        both(seq, "closed", "{\"type\":\"closed\",\"result\":\"accepted\",\"winner\":\"" + winner + "\",\"priceCents\":" + priceCents + ",\"sold\":true}");
+        both(seq, EventKind.CLOSED, "{\"type\":\"closed\",\"result\":\"accepted\",\"winner\":\"" + winner + "\",\"priceCents\":" + priceCents + ",\"sold\":true}");
     }
 
-    private void both(long seq, String type, String json) {
-        first.saw(seq, type, Outcome.of(json));
-        second.saw(seq, type, Outcome.of(json));
+    private void both(long seq, EventKind kind, String json) {
+        first.saw(seq, kind, ReportedOutcome.of(json));
+        second.saw(seq, kind, ReportedOutcome.of(json));
     }
 }

@@ -23,6 +23,8 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.EventKind;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.StartResult;
 
 
@@ -94,7 +96,7 @@ final class Auctioning {
     }
 
     boolean isOver() {
-        return heard.values().stream().allMatch(h -> h.get(auctionId()).stream().anyMatch(e -> e.type().equals("closed")));
+        return heard.values().stream().allMatch(h -> h.get(auctionId()).stream().anyMatch(e -> e.kind() == EventKind.CLOSED));
     }
 
     /** After the last hostile datagram: whole again, everything answered, the auction at its end, and all of it explained by one order. */
@@ -118,7 +120,7 @@ final class Auctioning {
         Map<String, Map<Long, String>> orders = new LinkedHashMap<>();
         heard.forEach((bidder, auctions) -> auctions.forEach((auction, events) -> {
             assertThat(events.stream().map(AuctionEvent::seq).toList()).as(bidder + " hears each number of " + auction + " once, in order").isSorted();
-            events.stream().filter(e -> e.type().equals("bid")).forEach(e -> {
+            events.stream().filter(e -> e.kind() == EventKind.BID).forEach(e -> {
                 String other = orders.computeIfAbsent(auction, a -> new LinkedHashMap<>()).putIfAbsent(e.seq(), e.outcome().json());
                 assertThat(other == null || other.equals(e.outcome().json())).as("one order at " + auction + " #" + e.seq()).isTrue();
             });
@@ -129,7 +131,7 @@ final class Auctioning {
             long price = 0;
             for (Map.Entry<Long, String> bid : new TreeMap<>(orders.get(auction)).entrySet()) {
                 if (bid.getValue().contains("\"result\":\"accepted\"")) {
-                    long cents = org.gavel.protocol.client.Outcome.of(bid.getValue()).amountCents();
+                    long cents = ReportedOutcome.of(bid.getValue()).amountCents();
                     assertThat(cents).as("the price rises at " + auction + " #" + bid.getKey()).isGreaterThan(price);
                     price = cents;
                 }

@@ -7,7 +7,8 @@ import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClientException;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.EventKind;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.wire.Json;
 
 /**
@@ -64,12 +65,12 @@ final class LabBidder implements AuctionListener {
 
     @Override
     public void onEvent(AuctionEvent event) {
-        if (event.type().equals("extended")) {
+        if (event.kind() == EventKind.EXTENDED) {
             return; // A soft close repeats the number of its bid, and the ledger expects each number once.
         }
-        Outcome outcome = event.outcome();
+        ReportedOutcome outcome = event.outcome();
         outbid(outcome.minimumCents());
-        over |= event.type().equals("closed");
+        over |= event.kind() == EventKind.CLOSED;
         tell("event", "seq", event.seq(), "type", event.type(), "outcome", outcome.json());
     }
 

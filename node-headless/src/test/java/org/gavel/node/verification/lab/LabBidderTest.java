@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.junit.jupiter.api.Test;
 
 class LabBidderTest {
@@ -37,7 +37,7 @@ class LabBidderTest {
         }
         assertThat(asked).hasSize(LabBidder.UNDER_WAY_MAX);
 
-        asked.get(0).complete(new BidResult(9, Outcome.of("{\"type\":\"bid\",\"result\":\"accepted\"}")));
+        asked.get(0).complete(new BidResult(9, ReportedOutcome.of("{\"type\":\"bid\",\"result\":\"accepted\"}")));
         bidder.onPace();
 
         assertThat(asked).hasSize(LabBidder.UNDER_WAY_MAX + 1);
@@ -57,6 +57,6 @@ class LabBidderTest {
     }
 
     private static AuctionEvent event(String outcome) {
-        return AuctionEvent.of("lot-1", 7, 0, Outcome.of(outcome), false);
+        return AuctionEvent.of("lot-1", 7, 0, ReportedOutcome.of(outcome), false);
     }
 }

@@ -14,8 +14,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.gavel.node.tools.demo.BidLedger;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.EventKind;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.Worded;
 
 /** A client process on a host of its own, as the program sees it: orders go in, what it sent and heard goes into the books. */
 final class LabClient implements AutoCloseable {
@@ -135,7 +137,7 @@ final class LabClient implements AutoCloseable {
                 ledger.failed();
                 fail("a bid of " + line.get("cents").getAsLong() + " cents failed: " + line.get("sentence").getAsString());
             }
-            case "event" -> watcher.saw(line.get("seq").getAsLong(), line.get("type").getAsString(), Outcome.of(line.get("outcome").getAsString()));
+            case "event" -> watcher.saw(line.get("seq").getAsLong(), Worded.findOr(EventKind.class, line.get("type").getAsString(), EventKind.OTHER), ReportedOutcome.of(line.get("outcome").getAsString()));
             case "end" -> watcher.ended(line.has("failure") ? line.get("failure").getAsString() : null);
             default -> { }
         }

@@ -33,7 +33,7 @@ import org.gavel.protocol.auction.relay.FirstAnswer;
 import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.identity.Uid;
@@ -73,7 +73,7 @@ class GuestHistoryTest {
         Call call = recorder.invoke(SALE, CLERK, command);
         byte[] outcome =
                 sale.apply(0, new CommandId(CLERK, 1, ++seq), command.toBytes()).toJson();
-        recorder.answered(call, new BidResult(seq, Outcome.of(outcome)));
+        recorder.answered(call, new BidResult(seq, ReportedOutcome.of(outcome)));
     }
 
     private RelayedBid request(int guest, BidKind kind, String lot, long cents) {

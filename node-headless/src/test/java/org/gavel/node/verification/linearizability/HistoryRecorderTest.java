@@ -24,8 +24,8 @@ import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.NoAnswerException;
-import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ class HistoryRecorderTest {
     }
 
     private static BidResult accepted(long seq, long cents) {
-        return new BidResult(seq, Outcome.of("{\"type\":\"bid\",\"result\":\"accepted\",\"priceCents\":" + cents
+        return new BidResult(seq, ReportedOutcome.of("{\"type\":\"bid\",\"result\":\"accepted\",\"priceCents\":" + cents
             + ",\"minimumCents\":" + (cents + 500) + ",\"leader\":\"000000000000000a\",\"bids\":1}"));
     }
 
@@ -129,7 +129,7 @@ class HistoryRecorderTest {
         CompletableFuture<BidResult> late = new CompletableFuture<>();
         recorder.bid("lamp-1", MIKA, 1, () -> CompletableFuture.failedFuture(new RefusedException("too many")));
         recorder.bid("lamp-1", MIKA, 2, () -> late);
-        recorder.bid("lamp-1", MIKA, 3, () -> CompletableFuture.completedFuture(new BidResult(0, Outcome.of("{\"type\":\"bid\",\"result\":\"rejected\"}"))));
+        recorder.bid("lamp-1", MIKA, 3, () -> CompletableFuture.completedFuture(new BidResult(0, ReportedOutcome.of("{\"type\":\"bid\",\"result\":\"rejected\"}"))));
         late.completeExceptionally(new NoAnswerException("in time"));
         recorder.bid("lamp-1", MIKA, 4, () -> CompletableFuture.failedFuture(new NoAnswerException("at once")));
         assertThat(lines()).filteredOn(l -> !l.contains("invoke")).satisfiesExactly(l -> assertThat(l).contains("\"t.1\",\"type\":\"fail\""),
@@ -156,7 +156,7 @@ class HistoryRecorderTest {
         recorder.terms("vase-1", RandomHistory.TERMS);
         house.bid("vase-1", 3, null);
         house.watch("vase-1", event -> { });
-        listeners.get(1).onEvent(AuctionEvent.of("lamp-1", 2, 0, Outcome.of("{\"type\":\"snapshot\"}"), false));
+        listeners.get(1).onEvent(AuctionEvent.of("lamp-1", 2, 0, ReportedOutcome.of("{\"type\":\"snapshot\"}"), false));
         answers.forEach(answer -> answer.completeExceptionally(new RefusedException("there is no such auction")));
         List<AuctionHistory> histories = read(out.toString());
         assertThat(histories.get(0).operations()).as("it was never sent").isEmpty();
@@ -167,9 +167,9 @@ class HistoryRecorderTest {
     @Test
     void shouldLearnTheTermsAndTheResultFromTheStream() throws IOException, HistoryFormatException {
         AuctionListener listener = recorder.listener("lamp-1", MIKA, event -> { });
-        listener.onEvent(AuctionEvent.of("lamp-1", 2, 0, Outcome.of("{\"type\":\"snapshot\",\"state\":\"running\",\"item\":{\"id\":\"lamp\",\"title\":\"L\","
+        listener.onEvent(AuctionEvent.of("lamp-1", 2, 0, ReportedOutcome.of("{\"type\":\"snapshot\",\"state\":\"running\",\"item\":{\"id\":\"lamp\",\"title\":\"L\","
             + "\"startPriceCents\":4000,\"incrementCents\":500,\"reserveCents\":6000},\"seller\":\"0000000000005e11\"}"), false));
-        Outcome closed = Outcome.of("{\"type\":\"closed\",\"result\":\"accepted\",\"sold\":true,\"winner\":\"000000000000000a\",\"priceCents\":7000,\"bids\":3}");
+        ReportedOutcome closed = ReportedOutcome.of("{\"type\":\"closed\",\"result\":\"accepted\",\"sold\":true,\"winner\":\"000000000000000a\",\"priceCents\":7000,\"bids\":3}");
         listener.onEvent(AuctionEvent.of("lamp-1", 9, 0, closed, false));
         listener.onEvent(AuctionEvent.of("lamp-1", 9, 0, closed, false));
         AuctionHistory history = read(out.toString()).get(0);
@@ -182,8 +182,8 @@ class HistoryRecorderTest {
     @Test
     void shouldNotTakeTheZerosOfACancellationWithoutAStandingForAPrice() throws IOException, HistoryFormatException {
         String cancelled = "{\"type\":\"cancelled\",\"result\":\"accepted\",\"sold\":false,\"winner\":\"\",\"priceCents\":%d,\"bids\":%d,\"endsAtMs\":%d}";
-        recorder.listener("lamp-1", MIKA, event -> { }).onEvent(AuctionEvent.of("lamp-1", 0, 0, Outcome.of(cancelled.formatted(0, 0, 0)), false));
-        recorder.listener("lamp-1", MIKA, event -> { }).onEvent(AuctionEvent.of("lamp-1", 9, 0, Outcome.of(cancelled.formatted(7_000, 3, 5_000)), false));
+        recorder.listener("lamp-1", MIKA, event -> { }).onEvent(AuctionEvent.of("lamp-1", 0, 0, ReportedOutcome.of(cancelled.formatted(0, 0, 0)), false));
+        recorder.listener("lamp-1", MIKA, event -> { }).onEvent(AuctionEvent.of("lamp-1", 9, 0, ReportedOutcome.of(cancelled.formatted(7_000, 3, 5_000)), false));
         assertThat(read(out.toString()).get(0).operations()).extracting(Operation::answer).containsExactly(
             new Answer(true, 0, Answer.ABSENT, Answer.ABSENT, Answer.ABSENT, Uid.NOBODY, false, true),
             new Answer(true, 9, 7_000, Answer.ABSENT, 3, Uid.NOBODY, false, true));

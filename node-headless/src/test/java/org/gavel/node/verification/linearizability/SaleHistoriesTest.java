@@ -26,7 +26,7 @@ import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
@@ -277,7 +277,7 @@ class SaleHistoriesTest {
                     () -> false,
                     () -> CompletableFuture.completedFuture(new BidResult(
                             place,
-                            Outcome.of(new String(
+                            ReportedOutcome.of(new String(
                                     sale.apply(place * 500L, new CommandId(new Uid(who), 1, place), command.toBytes())
                                             .toJson(),
                                     StandardCharsets.UTF_8)))));
@@ -315,7 +315,7 @@ class SaleHistoriesTest {
                 "evening-1",
                 2,
                 0,
-                Outcome.of(
+                ReportedOutcome.of(
                         "{\"type\":\"snapshot\",\"state\":\"running\",\"item\":{\"id\":\"evening\",\"title\":\"E\",\"startPriceCents\":0,"
                                 + "\"incrementCents\":1,\"sale\":{\"way\":\"live\",\"steps\":[]}},\"seller\":\"0000000000005e11\"}"),
                 false));
@@ -360,7 +360,7 @@ class SaleHistoriesTest {
     }
 
     private static CompletableFuture<BidResult> answer(String type, long seq, String rest) {
-        return CompletableFuture.completedFuture(
-                new BidResult(seq, Outcome.of("{\"type\":\"" + type + "\",\"result\":\"accepted\"" + rest + "}")));
+        return CompletableFuture.completedFuture(new BidResult(
+                seq, ReportedOutcome.of("{\"type\":\"" + type + "\",\"result\":\"accepted\"" + rest + "}")));
     }
 }

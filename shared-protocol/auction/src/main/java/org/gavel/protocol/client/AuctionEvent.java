@@ -1,51 +1,36 @@
 package org.gavel.protocol.client;
 
-import java.util.EnumSet;
-import java.util.Set;
-import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.SaleAction;
-import org.gavel.protocol.wire.Worded;
 
 /**
  * One event of an auction's total order, as participants see it.
  *
- * @param seq     its number in the total order; gap-free together with what is not shown
- * @param timeMs  auction time
- * @param outcome all that is known of it; for a snapshot its JSON
- * @param own     true if it came from this very session
- * @param type    opened, joined, left, bid, extended, closed; or snapshot, which stands for all numbers up to its own. Null: as the outcome says
+ * @param seq its number in the total order; the numbers have no gaps, apart from the {@link #hidden} entries
+ * @param timeMs the auction's time
+ * @param outcome all that is known of the event, which for a snapshot is the auction's state
+ * @param own true if it came from this very session
  */
-public record AuctionEvent(String auctionId, long seq, long timeMs, Outcome outcome, boolean own, String type) {
-    private static final Set<EntryKind> HIDDEN = EnumSet.of(EntryKind.CONFIG, EntryKind.EMPTY, EntryKind.MAXIMUM, EntryKind.END_MAXIMUMS, EntryKind.RELAY,
-        EntryKind.AMEND, EntryKind.UNREADABLE);
-
-    /** An event whose type is its outcome's. */
-    public static AuctionEvent of(String auctionId, long seq, long timeMs, Outcome outcome, boolean own) {
-        return new AuctionEvent(auctionId, seq, timeMs, outcome, own, null);
+public record AuctionEvent(
+        String auctionId, long seq, long timeMs, ReportedOutcome outcome, boolean own, EventKind kind) {
+    /** Creates the event of a log entry. */
+    public static AuctionEvent of(String auctionId, long seq, long timeMs, ReportedOutcome outcome, boolean own) {
+        EventKind kind =
+                switch (outcome.kind()) {
+                    case BID -> EventKind.BID;
+                    case OPEN -> outcome.isAccepted() ? EventKind.OPENED : EventKind.OTHER;
+                    case JOIN -> EventKind.JOINED;
+                    case LEAVE -> EventKind.LEFT;
+                    // A sale rejects an unknown command under the name that its sender chose, which may be that of an
+                    // event.
+                    case CLOSED, CANCELLED -> outcome.isRejected() ? EventKind.OTHER : EventKind.CLOSED;
+                    default -> EventKind.OTHER;
+                };
+        return new AuctionEvent(auctionId, seq, timeMs, outcome, own, kind);
     }
 
-    @Override
+    /** Returns the event's name in JSON and in messages. Programs test its {@link #kind} and its {@link #action}. */
     public String type() {
-        if (type != null) {
-            return type;
-        }
-        return switch (outcome.kind()) {
-            case BID -> EventKind.BID.word();
-            case OPEN -> outcome.isAccepted() ? EventKind.OPENED.word() : "";
-            case JOIN -> EventKind.JOINED.word();
-            case LEAVE -> EventKind.LEFT.word();
-            // A sale rejects an unknown command under the name that its sender chose, which may be that of an event.
-            case CLOSED, CANCELLED -> outcome.isRejected() ? "" : EventKind.CLOSED.word();
-            case OTHER -> outcome.isRejected() && SaleAction.of(outcome.type()) == SaleAction.UNKNOWN ? "" : outcome.type();
-            // An attempt to close before the end, or twice, is void. An early end that is accepted has the outcome CLOSED.
-            case CLOSE, CANCEL, END_EARLY, UNKNOWN -> "";
-            case MAXIMUM, BUY_NOW, GO_ON, END_MAXIMUMS, AMEND, RELAY, CONFIG, EMPTY, UNREADABLE -> outcome.type();
-        };
-    }
-
-    /** Returns the {@link #type} as a constant. */
-    public EventKind kind() {
-        return Worded.findOr(EventKind.class, type(), EventKind.OTHER);
+        return kind == EventKind.OTHER ? outcome.typeWord() : kind.word();
     }
 
     /** Returns the step of a sale that this event announces or rejects, or {@link SaleAction#UNKNOWN} if it is none. */
@@ -54,11 +39,19 @@ public record AuctionEvent(String auctionId, long seq, long timeMs, Outcome outc
     }
 
     /**
-     * True for the entries that take a number and say nothing to a bidder. A maximum that places no bid concerns only its sender, who gets the answer.
-     * The end of a blocked guest's maxima would tell the others that there were some.
+     * Returns true for the entries that take a number and say nothing to a bidder. A maximum that places no bid
+     * concerns only its sender, who gets the answer. The end of a blocked guest's maxima would tell the others that
+     * there were some.
      */
     public boolean hidden() {
-        return !outcome.isBid() && (type().isEmpty() || HIDDEN.contains(EntryKind.of(type())));
+        return kind == EventKind.OTHER
+                && switch (outcome.kind()) {
+                    case BUY_NOW, GO_ON -> false;
+                    case OTHER -> type().isEmpty() || outcome.isRejected() && action() == SaleAction.UNKNOWN;
+                    // An attempt to close before the end, or twice, is void. An accepted early end has the outcome
+                    // CLOSED.
+                    default -> true;
+                };
     }
 
     @Override

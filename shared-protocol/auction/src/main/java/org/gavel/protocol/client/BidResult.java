@@ -5,9 +5,9 @@ package org.gavel.protocol.client;
  *
  * @param seq place in the auction's order; 0 if the auction was over before the bid could be sent, or before its answer came: then its result told
  */
-public record BidResult(long seq, Outcome outcome) {
+public record BidResult(long seq, ReportedOutcome outcome) {
     public boolean accepted() {
-        return "accepted".equals(outcome.result());
+        return outcome.isAccepted();
     }
 
     /**
@@ -23,7 +23,7 @@ public record BidResult(long seq, Outcome outcome) {
         return outcome.priceCents();
     }
 
-    /** The least that the next bid must offer, in cents; {@link Outcome#ABSENT} if none would be taken. */
+    /** The least that the next bid must offer, in cents; {@link ReportedOutcome#ABSENT} if none would be taken. */
     public long minimumCents() {
         return outcome.minimumCents();
     }
@@ -33,7 +33,7 @@ public record BidResult(long seq, Outcome outcome) {
         return outcome.reason();
     }
 
-    /** The stable code of the reason, such as {@code bid-too-low}; null where {@link Outcome#reasonCode} is. */
+    /** The stable code of the reason, such as {@code bid-too-low}; null where {@link ReportedOutcome#reasonCode} is. */
     public String reasonCode() {
         return outcome.reasonCode();
     }

@@ -56,7 +56,7 @@ public record Continuation(
                 "title", sale.title(),
                 "epoch", sale.epoch(),
                 "bids", sale.bids(),
-                "lastBid", sale.lastBid().map(Outcome::json).orElse(null),
+                "lastBid", sale.lastBid().map(ReportedOutcome::json).orElse(null),
                 "currency", sale.currency());
     }
 
@@ -80,7 +80,9 @@ public record Continuation(
                 writer,
                 in.number("epoch"),
                 in.number("bids"),
-                in.has("lastBid") ? Optional.of(Outcome.of(in.text("lastBid", TEXT_CHARS_MAX))) : Optional.empty(),
+                in.has("lastBid")
+                        ? Optional.of(ReportedOutcome.of(in.text("lastBid", TEXT_CHARS_MAX)))
+                        : Optional.empty(),
                 in.text("currency", TEXT_CHARS_MAX));
     }
 }

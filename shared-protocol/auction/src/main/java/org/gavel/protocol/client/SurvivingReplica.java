@@ -21,7 +21,7 @@ public record SurvivingReplica(
         NodeInfo node,
         long epoch,
         long bids,
-        Optional<Outcome> lastBid,
+        Optional<ReportedOutcome> lastBid,
         String currency) {
 
     /** Returns a sentence that says what the replica has, and what is lost if the auction continues from it. */
@@ -33,11 +33,11 @@ public record SurvivingReplica(
     }
 
     /** Returns the amount of an accepted bid, or the price of a buy-now. */
-    public static long centsOf(Outcome bid) {
+    public static long centsOf(ReportedOutcome bid) {
         return bid.isBuyNow() ? bid.priceCents() : bid.amountCents();
     }
 
-    private String describe(Outcome bid) {
+    private String describe(ReportedOutcome bid) {
         return Money.display(centsOf(bid), currency)
                 + (bid.name().isEmpty() ? "" : " by " + bid.name())
                 + (bid.lot().isEmpty() ? "" : " for lot " + bid.lot());

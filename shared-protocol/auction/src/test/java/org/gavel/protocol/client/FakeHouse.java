@@ -234,7 +234,7 @@ final class FakeHouse {
         }
 
         private String outcome(Message.Submit submit) {
-            String type = Outcome.of(new String(submit.bytes(), StandardCharsets.UTF_8)).type();
+            String type = ReportedOutcome.of(new String(submit.bytes(), StandardCharsets.UTF_8)).typeWord();
             return "{\"type\":\"" + type + "\",\"result\":\"accepted\",\"by\":\"" + submit.client() + "\",\"name\":\"mika\",\"priceCents\":"
                     + (1_000 + log.size()) + "}";
         }

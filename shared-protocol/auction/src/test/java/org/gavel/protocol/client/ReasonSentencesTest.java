@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.CommandId;
+import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.sale.SaleRecord;
@@ -40,7 +41,7 @@ class ReasonSentencesTest {
     void shouldReplicateOnlyTheCodeAndShowTheSentence() {
         byte[] replicated =
                 openAuction().apply(1, ANA, AuctionCommand.bid(39_00, null)).toJson();
-        BidResult result = new BidResult(2, Outcome.of(replicated));
+        BidResult result = new BidResult(2, ReportedOutcome.of(replicated));
 
         assertThat(new String(replicated, UTF_8))
                 .endsWith(",\"reasonCode\":\"below-start-price\",\"reasonArgs\":[\"3900\",\"4000\"]}")
@@ -62,14 +63,15 @@ class ReasonSentencesTest {
         restored.restore(AuctionSnapshot.fromBytes(snapshot));
 
         assertThat(restored.resultJson()).isEqualTo(auction.resultJson()).doesNotContain(" ");
-        Outcome closed = Outcome.closedBy(Outcome.of(snapshot));
+        ReportedOutcome closed = ReportedOutcome.closedBy(ReportedOutcome.of(snapshot));
         assertThat(closed.reason()).isEqualTo("the reserve was not reached");
         assertThat(closed.reasonCode()).isEqualTo("reserve-not-reached");
     }
 
     @Test
     void shouldHideTheReserveInAReasonThatWasStoredAsText() {
-        Outcome stored = Outcome.of("{\"state\":\"closed\",\"reason\":\"the reserve of 100.00 was not reached\"}");
+        ReportedOutcome stored =
+                ReportedOutcome.of("{\"state\":\"closed\",\"reason\":\"the reserve of 100.00 was not reached\"}");
 
         assertThat(SecretAmounts.inSnapshot(stored, ANA.client()).json())
                 .contains("the reserve was not reached")
@@ -84,10 +86,11 @@ class ReasonSentencesTest {
                 "priceCents":4000,"leader":"","leaderName":"","minimumCents":4000,"bids":0,"endsAtMs":1000,\
                 "reason":"the seller cannot bid on the own item; only others can"}""";
 
-        assertThat(Outcome.of(stored).reason()).isEqualTo("the seller cannot bid on the own item; only others can");
-        assertThat(Outcome.of(stored).reasonCode()).isNull();
-        assertThat(Outcome.of(stored).json()).isEqualTo(stored);
-        assertThat(org.gavel.protocol.auction.Outcome.fromJson(stored).toJson()).isEqualTo(stored.getBytes(UTF_8));
+        assertThat(ReportedOutcome.of(stored).reason())
+                .isEqualTo("the seller cannot bid on the own item; only others can");
+        assertThat(ReportedOutcome.of(stored).reasonCode()).isNull();
+        assertThat(ReportedOutcome.of(stored).json()).isEqualTo(stored);
+        assertThat(Outcome.fromJson(stored).toJson()).isEqualTo(stored.getBytes(UTF_8));
     }
 
     @Test
@@ -100,15 +103,17 @@ class ReasonSentencesTest {
         restored.restore(AuctionSnapshot.fromBytes(stored.getBytes(UTF_8)));
 
         assertThat(restored.result().orElseThrow().reason()).isEqualTo("nobody bid");
-        assertThat(Outcome.of(restored.resultJson()).reason()).isEqualTo("nobody bid");
-        assertThat(Outcome.closedBy(Outcome.of(restored.snapshot().toBytes())).reason())
+        assertThat(ReportedOutcome.of(restored.resultJson()).reason()).isEqualTo("nobody bid");
+        assertThat(ReportedOutcome.closedBy(
+                                ReportedOutcome.of(restored.snapshot().toBytes()))
+                        .reason())
                 .isEqualTo("nobody bid");
     }
 
     @Test
     void shouldKeepTheRecordOfASaleLastAndGiveItTheSentence() {
         String fields = "\"reasonCode\":\"lots-sold\",\"reasonArgs\":[\"1\",\"1\"]";
-        String shown = Outcome.of(SaleRecord.with("{\"type\":\"closed\"," + fields + "}", "{" + fields + "}"))
+        String shown = ReportedOutcome.of(SaleRecord.with("{\"type\":\"closed\"," + fields + "}", "{" + fields + "}"))
                 .json();
 
         assertThat(SaleRecord.of(shown)).isEqualTo("{\"reason\":\"1 of 1 lot sold\"," + fields + "}");
@@ -120,7 +125,7 @@ class ReasonSentencesTest {
         byte[] body = AuctionCommand.bid(50_00, "x".repeat(501));
         byte[] replicated = openAuction().apply(1, ANA, body).toJson();
         Command<BidResult> command = Command.bid(body, 50_00);
-        command.answer(2, Outcome.of(replicated));
+        command.answer(2, ReportedOutcome.of(replicated));
 
         assertThat(new String(replicated, UTF_8)).doesNotContain("note");
         assertThat(command.future.join().reason()).contains("note has 501 characters");
@@ -129,10 +134,10 @@ class ReasonSentencesTest {
 
     @Test
     void shouldShowUnknownCodesAndUnexpectedArguments() {
-        assertThat(Outcome.of("{\"reasonCode\":\"new-rule\",\"reasonArgs\":[\"7\"]}")
+        assertThat(ReportedOutcome.of("{\"reasonCode\":\"new-rule\",\"reasonArgs\":[\"7\"]}")
                         .reason())
                 .isEqualTo("new-rule (7)");
-        assertThat(Outcome.of("{\"reasonCode\":\"lot-not-open\",\"reasonArgs\":7}")
+        assertThat(ReportedOutcome.of("{\"reasonCode\":\"lot-not-open\",\"reasonArgs\":7}")
                         .reason())
                 .isEqualTo("lot ? is not open");
         assertThat(ReasonCode.LOT_NOT_OPEN.with("$1 {0}").sentence()).isEqualTo("lot $1 {0} is not open");

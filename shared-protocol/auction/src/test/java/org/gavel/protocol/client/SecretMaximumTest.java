@@ -74,10 +74,12 @@ class SecretMaximumTest {
             byte[] outcome = state.apply(step * 1_000L, new CommandId(sender, 1, step), body)
                     .toJson();
             shown.add(new String(outcome, UTF_8));
-            shown.add(SecretAmounts.inSnapshot(Outcome.of(state.snapshot().toJson()), CLERK)
-                    .json());
+            shown.add(
+                    SecretAmounts.inSnapshot(ReportedOutcome.of(state.snapshot().toJson()), CLERK)
+                            .json());
         }
-        shown.add(SecretAmounts.inResult(Outcome.of(state.resultJson()), CLERK).json());
+        shown.add(SecretAmounts.inResult(ReportedOutcome.of(state.resultJson()), CLERK)
+                .json());
         return shown;
     }
 

@@ -8,13 +8,13 @@ import org.gavel.desktop.model.items.SampleItems;
 import org.gavel.node.verification.simulation.OperationObserver;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.EventKind;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 
 /** Records the bids that each watching client has handed to its application, in the order of delivery. */
 final class Deliveries implements OperationObserver {
     /** A bid with its number in the auction's order. */
     record Ordered(long number, String bidder, long cents, boolean accepted) {
-        static Ordered of(long number, Outcome outcome) {
+        static Ordered of(long number, ReportedOutcome outcome) {
             return new Ordered(number, outcome.name(), outcome.amountCents(), outcome.isAccepted());
         }
 

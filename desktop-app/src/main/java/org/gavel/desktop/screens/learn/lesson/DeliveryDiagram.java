@@ -17,7 +17,7 @@ import org.gavel.desktop.screens.learn.lesson.Diagram.Tone;
 import org.gavel.desktop.screens.learn.lesson.Wiretap.Datagram;
 import org.gavel.node.verification.simulation.LoggedBid;
 import org.gavel.node.verification.simulation.SimulatedNode;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.multicast.OrderedReceiver;
 import org.gavel.protocol.wire.DatagramHeader;
 import org.gavel.protocol.wire.LogEntry;
@@ -89,7 +89,7 @@ final class DeliveryDiagram implements DiagramSource {
         OrderedReceiver reader = new OrderedReceiver(new OrderedReceiver.Sink() {
             @Override
             public void onEntry(LogEntry entry, byte[] json) {
-                Outcome outcome = Outcome.of(json);
+                ReportedOutcome outcome = ReportedOutcome.of(json);
                 if (outcome.isBid()) {
                     bids.add(Ordered.of(entry.index(), outcome));
                 }

@@ -10,6 +10,7 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.replication.GroupStatus;
@@ -100,7 +101,7 @@ final class GroundTruth implements OperationObserver {
 
     @Override
     public void onEvent(String client, AuctionEvent event) {
-        if (event.type().equals("bid")) {
+        if (event.kind() == EventKind.BID) {
             delivered.computeIfAbsent(client, name -> new ArrayList<>()).add(event.seq());
         }
     }

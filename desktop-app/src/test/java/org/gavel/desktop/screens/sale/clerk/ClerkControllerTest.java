@@ -14,7 +14,7 @@ import org.gavel.node.client.prompts.ClerkQuestion;
 import org.gavel.protocol.auction.RemovalPreview;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -221,7 +221,7 @@ class ClerkControllerTest {
         lots.bid(1, SampleSale.NOA, 2_000).end(1, "sold").open(2);
         follow();
         clerk.type("#1 undo");
-        answer.complete(new BidResult(9, Outcome.of("{\"type\":\"undo\",\"result\":\"rejected\"}")));
+        answer.complete(new BidResult(9, ReportedOutcome.of("{\"type\":\"undo\",\"result\":\"rejected\"}")));
         assertThat(sent).containsExactly(SaleWord.undo("1", ""));
         assertThat(clerk.answer()).contains("too late to undo lot 1", "Results");
     }
@@ -242,7 +242,7 @@ class ClerkControllerTest {
         answer.complete(
                 new BidResult(
                         9,
-                        Outcome.of(
+                        ReportedOutcome.of(
                                 "{\"type\":\"undo\",\"result\":\"accepted\",\"lot\":\"1\",\"undone\":\"maximum\",\"undonePaddle\":4}")));
         assertThat(clerk.answer()).startsWith("Lot 1: took back the last change to the maximum of Mika (4).");
     }

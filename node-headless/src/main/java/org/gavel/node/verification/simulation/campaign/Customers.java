@@ -17,6 +17,7 @@ import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.StartResult;
 
 /**
@@ -184,7 +185,7 @@ final class Customers implements OperationObserver {
             if (event.outcome().minimumCents() > 0) {
                 lot.minimumCents = event.outcome().minimumCents();
             }
-            lot.over |= event.type().equals("closed");
+            lot.over |= event.kind() == EventKind.CLOSED;
         }
     }
 

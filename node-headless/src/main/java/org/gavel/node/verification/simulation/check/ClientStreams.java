@@ -7,8 +7,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.gavel.node.verification.simulation.Operation;
 import org.gavel.node.verification.simulation.OperationObserver;
+import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.wire.LogEntry;
 
 /** What clients are told, held against what was committed (invariants 3 and 4). Nothing is thrown into a client: complaints go to a listener. */
@@ -70,18 +72,18 @@ final class ClientStreams implements OperationObserver {
     public void onEvent(String process, AuctionEvent event) {
         AuctionRecord auction = auctions.apply(event.auctionId());
         if (auction == null) {
-            if (!event.type().equals("closed")) {
+            if (event.kind() != EventKind.CLOSED) {
                 complain(InvariantNames.ONE_ORDER, process + " received " + event + " of an auction in which nothing was committed");
             }
             return;
         }
         Stream stream = new Stream(process, event.auctionId());
         Long before = last.get(stream);
-        if (event.type().equals("snapshot")) {
+        if (event.kind() == EventKind.SNAPSHOT) {
             last.put(stream, Math.max(event.seq(), before == null ? 0 : before));
-        } else if (event.type().equals("closed") && (event.seq() == 0 || before == null || event.seq() <= before)) {
+        } else if (event.kind() == EventKind.CLOSED && (event.seq() == 0 || before == null || event.seq() <= before)) {
             checkResult(process, auction, event);
-        } else if (!event.type().equals("extended")) { // it only says once more what its bid has said
+        } else if (event.kind() != EventKind.EXTENDED) { // it only says once more what its bid has said
             checkEvent(process, auction, event, before);
             last.put(stream, event.seq());
         }
@@ -111,7 +113,7 @@ final class ClientStreams implements OperationObserver {
 
     /** The result told without its place in the order, by the INM, a former member, or after a snapshot. */
     private void checkResult(String process, AuctionRecord auction, AuctionEvent event) {
-        boolean cancelled = event.outcome().type().equals("cancelled");
+        boolean cancelled = event.outcome().kind() == EntryKind.CANCELLED;
         if (auction.model().isOver() && !cancelled) {
             boolean same = event.outcome().sold() == auction.model().isSold() && event.outcome().priceCents() == auction.model().priceCents();
             if (!same) {

@@ -1,13 +1,13 @@
 package org.gavel.node.verification.simulation.check;
 
 import org.gavel.protocol.auction.Recomputed;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.wire.LogEntry;
 
 /** One entry that some node knew committed, and what its state machine made of it. */
 record Committed(LogEntry entry, byte[] outcome) {
     /** Compares both as a client sees them: a client adds the sentence for a reason code, which the log does not hold. */
-    boolean hasOutcome(Outcome received) {
-        return Outcome.of(Recomputed.detachedFrom(outcome)).json().equals(received.json());
+    boolean hasOutcome(ReportedOutcome received) {
+        return ReportedOutcome.of(Recomputed.detachedFrom(outcome)).json().equals(received.json());
     }
 }

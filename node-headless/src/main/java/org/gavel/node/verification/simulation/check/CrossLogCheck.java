@@ -8,7 +8,7 @@ import java.util.Set;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.protocol.auction.EntryKind;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
@@ -39,7 +39,7 @@ final class CrossLogCheck {
         } else if (command instanceof DirectoryCommand.Elect) {
             begun.add(auctionId);
         } else if (command instanceof DirectoryCommand.Settle settle
-                && Outcome.of(settle.result()).kind() == EntryKind.CLOSED
+                && ReportedOutcome.of(settle.result()).kind() == EntryKind.CLOSED
                 && !ended.contains(auctionId)) {
             throw new Violation(
                     InvariantNames.LOGS_IN_STEP,

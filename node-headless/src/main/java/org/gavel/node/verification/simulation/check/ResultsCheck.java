@@ -9,7 +9,7 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.EventKind;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.ledger.Ledger;
 
 /** Checks that every result that a client was told is known to the live ring members, whatever has happened since. */
@@ -19,7 +19,7 @@ public final class ResultsCheck implements OperationObserver {
      */
     private static final long SETTLED_MS = 5_000;
 
-    private record Reported(Outcome outcome, long atMs) {}
+    private record Reported(ReportedOutcome outcome, long atMs) {}
 
     private final World world;
     private final Map<String, Reported> reported = new LinkedHashMap<>();
@@ -47,7 +47,7 @@ public final class ResultsCheck implements OperationObserver {
         for (SimulatedNode node :
                 world.livingNodes().stream().filter(n -> n.inside().isMember()).toList()) {
             reported.forEach((auctionId, one) -> {
-                Outcome outcome = one.outcome();
+                ReportedOutcome outcome = one.outcome();
                 DirectoryEntry entry = node.inside().ringState() == null
                         ? null
                         : node.inside()
@@ -75,8 +75,8 @@ public final class ResultsCheck implements OperationObserver {
                 .toList();
     }
 
-    private static boolean isSame(String json, Outcome reported) {
-        Outcome kept = Outcome.of(json.isEmpty() ? "{}" : json);
+    private static boolean isSame(String json, ReportedOutcome reported) {
+        ReportedOutcome kept = ReportedOutcome.of(json.isEmpty() ? "{}" : json);
         return kept.sold() == reported.sold()
                 && kept.winner().equals(reported.winner())
                 && (!reported.sold() || kept.priceCents() == reported.priceCents());

@@ -23,7 +23,7 @@ import org.gavel.node.verification.simulation.check.Violation;
 import org.gavel.protocol.client.Continuation;
 import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.client.EventSnapshot;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.host.Store;
 import org.gavel.protocol.host.simulation.SimulatedHost;
@@ -257,7 +257,7 @@ final class Organiser {
     private void requireShownState(AuctionHouse house, Continuation shown) {
         for (SurvivingReplica sale : shown.sales()) {
             venue.count("sales continued");
-            long shownCents = sale.lastBid().map(Outcome::amountCents).orElse(0L);
+            long shownCents = sale.lastBid().map(ReportedOutcome::amountCents).orElse(0L);
             answer(house.sale(sale.auctionId())).ifPresent(now -> {
                 if (shownCents > 0 && now.lots().stream().allMatch(lot -> lot.priceCents() < shownCents)) {
                     throw violation(sale.auctionId() + " has lost a bid that was shown: " + sale.describe());

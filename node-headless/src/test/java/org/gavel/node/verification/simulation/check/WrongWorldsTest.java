@@ -16,7 +16,8 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.EventKind;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.replication.ReplicatedGroup;
@@ -64,7 +65,7 @@ class WrongWorldsTest {
         for (int i = 0; i < 4; i++) {
             mika.bid(auctionId, 10_000 + i * 1_000L);
         }
-        assertThat(WORLD.runUntil(() -> HEARD.stream().filter(e -> e.type().equals("bid")).count() == 4 && answer != null, 30_000)).isTrue();
+        assertThat(WORLD.runUntil(() -> HEARD.stream().filter(e -> e.kind() == EventKind.BID).count() == 4 && answer != null, 30_000)).isTrue();
     }
 
     private static void assertWrong(String invariant, ThrowingCallable call) {
@@ -137,7 +138,7 @@ class WrongWorldsTest {
     }
 
     private static int placeOfBid(int number) {
-        return HEARD.indexOf(HEARD.stream().filter(e -> e.type().equals("bid")).toList().get(number));
+        return HEARD.indexOf(HEARD.stream().filter(e -> e.kind() == EventKind.BID).toList().get(number));
     }
 
     @Test
@@ -167,14 +168,14 @@ class WrongWorldsTest {
     void shouldComplainOfAnEventThatSaysAnythingElse() {
         List<AuctionEvent> changed = new ArrayList<>(HEARD);
         AuctionEvent told = HEARD.get(placeOfBid(2));
-        changed.set(placeOfBid(2), AuctionEvent.of(auctionId, told.seq(), told.timeMs(), Outcome.of(told.outcome().json().replace("\"accepted\"", "\"rejected\"")), false));
+        changed.set(placeOfBid(2), AuctionEvent.of(auctionId, told.seq(), told.timeMs(), ReportedOutcome.of(told.outcome().json().replace("\"accepted\"", "\"rejected\"")), false));
         hear(changed);
         assertComplaint(InvariantNames.ONE_ORDER);
     }
 
     @Test
     void shouldComplainOfAResultBeforeTheClose() {
-        hear(List.of(AuctionEvent.of(auctionId, 0, 0, Outcome.of("{\"type\":\"closed\",\"result\":\"accepted\",\"sold\":false,\"priceCents\":4000}"), false)));
+        hear(List.of(AuctionEvent.of(auctionId, 0, 0, ReportedOutcome.of("{\"type\":\"closed\",\"result\":\"accepted\",\"sold\":false,\"priceCents\":4000}"), false)));
         assertComplaint(InvariantNames.ONE_CLOSE);
     }
 

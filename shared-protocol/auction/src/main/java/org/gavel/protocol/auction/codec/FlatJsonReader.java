@@ -1,24 +1,73 @@
 package org.gavel.protocol.auction.codec;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonPrimitive;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import org.gavel.protocol.wire.JsonFields;
+import org.gavel.protocol.wire.MalformedException;
 
 /**
  * Reads one flat JSON object as our own programs write it (no white space, no escapes, whole numbers): a tenth of the time of a general
  * parser, at 60,000 bids a second. On anything else {@link #plain} turns false, for good, and the caller takes the general parser.
  *
- * <p>This reader parses the commands of untrusted clients, and must agree with the general parser on everything that it accepts. It is a single
- * pass and builds no index. The client's {@code FlatJson} has the opposite job: it indexes any outcome once, for repeated lookups by name.
+ * <p>This reader parses the commands of untrusted clients, and must agree with the general parser on everything that it accepts.
  */
 public final class FlatJsonReader {
     private static final int DIGITS_MAX = 18;
+    private static final Object OTHER = new Object();
 
     private final byte[] bytes;
     private final int start;
     private int at;
     private boolean plain = true;
 
-    FlatJsonReader(byte[] bytes) {
-        this(bytes, 0);
+    /**
+     * Returns the members of any object, and uses the general parser only where this reader gives up. A value is a {@code String}, a {@code Long} or a
+     * {@code Boolean}; any other, such as an array, only shows that the member is there. Null members are left out.
+     */
+    public static Map<String, Object> members(byte[] json) throws MalformedException {
+        Map<String, Object> members = new HashMap<>(32);
+        FlatJsonReader in = new FlatJsonReader(json, 0);
+        for (String name = in.nextName(); name != null; name = in.nextName()) {
+            members.put(name, in.value());
+        }
+        if (!in.plain) {
+            members.clear();
+            JsonFields fields = JsonFields.parse(json, "the outcome");
+            for (String name : fields.names()) {
+                if (fields.has(name)) {
+                    members.put(name, valueOf(fields.raw(name)));
+                }
+            }
+        }
+        return members;
+    }
+
+    private static Object valueOf(JsonElement json) {
+        if (!(json instanceof JsonPrimitive value)) {
+            return OTHER;
+        }
+        if (!value.isNumber()) {
+            return value.isString() ? value.getAsString() : value.getAsBoolean();
+        }
+        FlatJsonReader digits = new FlatJsonReader(value.getAsString().getBytes(StandardCharsets.UTF_8), 0);
+        long number = digits.number();
+        return digits.plain && digits.peek() == -1 ? number : OTHER;
+    }
+
+    /** Reads a text, a number or an array of texts, which is all that the outcome of an ordinary bid has. */
+    private Object value() {
+        if (peek() != '[') {
+            return peek() == '"' ? text() : (Object) number();
+        }
+        do {
+            at++;
+            skipText();
+        } while (plain && peek() == ',');
+        expect(']');
+        return OTHER;
     }
 
     /** Reads the object that extends from {@code start} to the end of the array. */

@@ -5,10 +5,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.session.LogReplica;
 import org.gavel.protocol.client.session.SessionObserver;
 import org.gavel.protocol.client.view.SingleLot;
@@ -154,7 +155,7 @@ public final class AuctionRelay {
         }
 
         @Override
-        public void onEntry(LogEntry entry, org.gavel.protocol.auction.Outcome outcome) {
+        public void onEntry(LogEntry entry, Outcome outcome) {
             if (entry.kind() == LogEntry.Kind.COMMAND) {
                 hear(entry.timeMs());
             }
@@ -163,7 +164,7 @@ public final class AuctionRelay {
         }
 
         @Override
-        public void onResult(Outcome result) {
+        public void onResult(ReportedOutcome result) {
             hear(auctionTimeMs());
             lots.finish(result);
             hear(Math.max(heardTimeMs, lots.timeMs()));

@@ -9,11 +9,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.NoAnswerException;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Uid;
 
@@ -117,8 +118,8 @@ public final class RelayBids {
     }
 
     private void onOutcome(RelayedBid bid, BidResult result, int attempts) {
-        Outcome outcome = result.outcome();
-        if (!outcome.type().equals(RelayedBid.TYPE)) {
+        ReportedOutcome outcome = result.outcome();
+        if (outcome.kind() != EntryKind.RELAY) {
             answer(
                     bid,
                     new RelayAnswer(
@@ -128,7 +129,7 @@ public final class RelayBids {
                             result.accepted() ? null : result.reason(),
                             result.accepted() ? null : result.reasonCode(),
                             false));
-        } else if (ReasonCode.UNKNOWN_GUEST.code().equals(result.reasonCode()) && attempts > 1) {
+        } else if (outcome.hasReason(ReasonCode.UNKNOWN_GUEST) && attempts > 1) {
             host.schedule(LAG_PAUSE_MS, () -> submit(bid, attempts - 1));
         } else if (outcome.isRejected()) {
             answer(bid, new RelayAnswer(0, 0, 0, result.reason(), result.reasonCode(), false));

@@ -7,6 +7,7 @@ import java.util.Optional;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
+import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SalePhase;
@@ -18,7 +19,7 @@ import org.gavel.protocol.auction.sale.SaleSnapshot;
 import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.session.LogReplica;
 import org.gavel.protocol.client.view.SingleLot;
 import org.gavel.protocol.identity.Uid;
@@ -66,7 +67,7 @@ public final class RelayedLots {
     }
 
     /** @param outcome the outcome of the last entry, or null if the replica did not apply it */
-    public void onApplied(org.gavel.protocol.auction.Outcome outcome) {
+    public void onApplied(Outcome outcome) {
         if (needsSnapshot()) {
             return;
         }
@@ -94,11 +95,11 @@ public final class RelayedLots {
     }
 
     /** Takes the end of the auction from its stored result, unless the replica has already reached it. */
-    public void finish(Outcome result) {
+    public void finish(ReportedOutcome result) {
         if (isOver()) {
             return;
         }
-        seq = Math.max(seq + 1, result.number("seq"));
+        seq = Math.max(seq + 1, result.seq());
         if (!SaleRecord.of(result.json()).isEmpty()) {
             // The session has restored the replica from the sale's record.
             if (replica.isCurrent()) {

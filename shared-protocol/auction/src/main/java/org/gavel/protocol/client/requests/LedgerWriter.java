@@ -13,9 +13,9 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.sale.Amendments;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.NoAnswerException;
-import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.EntryJson;
@@ -66,8 +66,9 @@ public final class LedgerWriter {
             JsonObject argument = Json.object("byName", name, "reason", reason, "change", EntryJson.toJson(change));
             recorded = recorded.thenCompose(previous -> calls.call(RequestKind.RECORD, argument.toString()));
         }
-        CompletableFuture<Ledger> read = recorded.thenCompose(
-                last -> reader.readUpTo(Outcome.of(last).number("entry")).exceptionally(failure -> {
+        CompletableFuture<Ledger> read = recorded.thenCompose(last -> reader.readUpTo(
+                        ReplyJson.parse(last, reply -> reply.numberOr("entry", -1L)))
+                .exceptionally(failure -> {
                     throw new NoAnswerException("the entry was recorded, so do not repeat it, but the ledger could"
                             + " not be read afterwards: " + message(failure));
                 }));
@@ -114,7 +115,7 @@ public final class LedgerWriter {
         if (isOver) {
             String accepted =
                     Json.object("type", command.type(), "result", "accepted").toString();
-            return applied.thenApply(body -> new BidResult(0, Outcome.of(accepted)));
+            return applied.thenApply(body -> new BidResult(0, ReportedOutcome.of(accepted)));
         }
         return applied.thenApply(body -> answer).exceptionally(failure -> {
             throw new NoAnswerException("the sale accepted the command, but the checkout did not confirm it, so give it"

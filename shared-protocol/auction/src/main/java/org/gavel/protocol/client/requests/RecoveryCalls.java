@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NodeInfo;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.messages.RequestKind;
@@ -107,7 +107,7 @@ public final class RecoveryCalls {
                 best.node(),
                 EpochGeneration.isHigher(recordedEpoch, replica.lastEpoch()) ? recordedEpoch : replica.lastEpoch(),
                 replica.bids(),
-                Optional.ofNullable(replica.lastBid()).map(Outcome::of),
+                Optional.ofNullable(replica.lastBid()).map(ReportedOutcome::of),
                 replica.currency());
     }
 

@@ -1,8 +1,11 @@
 package org.gavel.protocol.client.session;
 
+import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.sale.SaleRecord;
 import org.gavel.protocol.client.AuctionEvent;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.AuctionStatus;
+import org.gavel.protocol.client.EventKind;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
 
@@ -23,13 +26,13 @@ record AuctionEventRouter(
         if (!isNew) {
             return;
         }
-        Outcome state = SecretAmounts.inSnapshot(Outcome.of(json), bidder);
-        long timeMs = Math.max(0, state.number("timeMs"));
-        audience.tell(new AuctionEvent(auctionId, index, timeMs, state, false, "snapshot"));
-        String phase = state.text("state", "");
-        if (phase.equals("closed") || phase.equals("cancelled")) {
+        ReportedOutcome state = SecretAmounts.inSnapshot(ReportedOutcome.of(json), bidder);
+        long timeMs = state.timeMs();
+        audience.tell(new AuctionEvent(auctionId, index, timeMs, state, false, EventKind.SNAPSHOT));
+        if (state.status() == AuctionStatus.CLOSED || state.status() == AuctionStatus.CANCELLED) {
             part.auctionIsOver();
-            audience.tell(new AuctionEvent(auctionId, index, timeMs, Outcome.closedBy(state), false, "closed"));
+            audience.tell(new AuctionEvent(
+                    auctionId, index, timeMs, ReportedOutcome.closedBy(state), false, EventKind.CLOSED));
         }
     }
 
@@ -39,16 +42,16 @@ record AuctionEventRouter(
      * @param own true if this session submitted the entry's command
      * @return the replica's outcome, or null if it did not apply the entry
      */
-    org.gavel.protocol.auction.Outcome onEntry(LogEntry entry, byte[] answer, Outcome outcome, boolean own) {
+    Outcome onEntry(LogEntry entry, byte[] answer, ReportedOutcome outcome, boolean own) {
         if (!audience.isEmpty() || !outcome.isBid()) {
-            Outcome shown = outcome.isBid() ? outcome : SecretAmounts.inEnd(outcome);
+            ReportedOutcome shown = outcome.isBid() ? outcome : SecretAmounts.inEnd(outcome);
             AuctionEvent event = AuctionEvent.of(auctionId, entry.index(), entry.timeMs(), shown, own);
             if (!event.hidden()) {
                 part.note(event, own, entry.client().equals(bidder));
                 audience.tell(event);
             }
         }
-        org.gavel.protocol.auction.Outcome applied = replica.apply(entry, answer);
+        Outcome applied = replica.apply(entry, answer);
         if (applied != null) {
             views.onApplied();
         }
@@ -56,17 +59,17 @@ record AuctionEventRouter(
     }
 
     /** Handles the stored result of an auction whose group no longer exists. */
-    void onResult(Outcome result) {
+    void onResult(ReportedOutcome result) {
         String record = SaleRecord.of(result.json());
         boolean hasSeenEnd = replica.isCurrent() && replica.state().phase().isOver();
         if (!hasSeenEnd && record.isEmpty()) {
             views.onResult(result);
         } else if (!hasSeenEnd) {
-            restore(Math.max(0, result.number("seq")), record);
+            restore(result.seq(), record);
         }
         if (audience.closing() == null) {
-            Outcome shown = SecretAmounts.inResult(result, bidder);
-            audience.tell(new AuctionEvent(auctionId, Math.max(0, result.number("seq")), 0, shown, false, "closed"));
+            ReportedOutcome shown = SecretAmounts.inResult(result, bidder);
+            audience.tell(new AuctionEvent(auctionId, result.seq(), 0, shown, false, EventKind.CLOSED));
         }
     }
 

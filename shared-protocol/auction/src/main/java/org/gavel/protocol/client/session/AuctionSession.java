@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ObjLongConsumer;
 import org.gavel.protocol.auction.AuctionCommand;
+import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.Recomputed;
 import org.gavel.protocol.auction.SaleWord;
@@ -15,9 +16,9 @@ import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.LeaveResult;
 import org.gavel.protocol.client.NoAnswerException;
-import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.requests.ServerCalls;
 import org.gavel.protocol.identity.NodeRef;
@@ -315,8 +316,8 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
         }
         switch (detached.code()) {
             case "finished" -> { // the group is gone; the INM, or a former member, answers with the stored result
-                news.onResult(Outcome.of(detached.body()));
-                observer.onResult(Outcome.of(detached.body()));
+                news.onResult(ReportedOutcome.of(detached.body()));
+                observer.onResult(ReportedOutcome.of(detached.body()));
                 end(null);
             }
             case "refused" -> end(new RefusedException(detached.body()));
@@ -370,11 +371,11 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
 
     @Override
     public void onEntry(LogEntry entry, byte[] answer) {
-        Outcome outcome = Outcome.of(Recomputed.detachedFrom(answer));
+        ReportedOutcome outcome = ReportedOutcome.of(Recomputed.detachedFrom(answer));
         boolean own = commands.isOwn(entry.client(), entry.session());
         Command<?> answered = own ? commands.answered(entry.sequence()) : null;
         boolean wasCurrent = replica.isCurrent();
-        org.gavel.protocol.auction.Outcome applied = news.onEntry(entry, answer, outcome, own);
+        Outcome applied = news.onEntry(entry, answer, outcome, own);
         if (wasCurrent && replica.hasDiverged()) {
             attachment.trace(TraceKind.MALFORMED, "this client's replica of " + auctionId + " differs from the nodes'; reloading it from a snapshot");
             attachment.attachAgain();
@@ -389,7 +390,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
     private void onAnswer(Message.Answer answer) {
         Command<?> answered = commands.isOwn(context.settings().bidder(), answer.session()) ? commands.answered(answer.sequence()) : null;
         if (answered != null) {
-            Outcome outcome = Outcome.of(Recomputed.detachedFrom(answer.outcome().getBytes(StandardCharsets.UTF_8)));
+            ReportedOutcome outcome = ReportedOutcome.of(Recomputed.detachedFrom(answer.outcome().getBytes(StandardCharsets.UTF_8)));
             part.note(answered, outcome);
             endIfDone();
             answer(answered, answer.index(), outcome);
@@ -397,7 +398,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
     }
 
     /** Who joins behind the close is told the result, as by the manager later on: that is no refusal. */
-    private void answer(Command<?> command, long index, Outcome outcome) {
+    private void answer(Command<?> command, long index, ReportedOutcome outcome) {
         if (command.join && outcome.isRejected() && audience.closing() != null) {
             command.end(null, afterTheEnd());
         } else {
@@ -450,9 +451,9 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
         observer.onEnd();
     }
 
-    private Outcome afterTheEnd() {
-        return Outcome.tooLate((part.hasLeft() ? ReasonCode.AUCTION_LEFT : ReasonCode.AUCTION_OVER).with(auctionId),
-                audience.closing() == null ? Outcome.ABSENT : audience.closing().outcome().priceCents());
+    private ReportedOutcome afterTheEnd() {
+        return ReportedOutcome.tooLate((part.hasLeft() ? ReasonCode.AUCTION_LEFT : ReasonCode.AUCTION_OVER).with(auctionId),
+                audience.closing() == null ? ReportedOutcome.ABSENT : audience.closing().outcome().priceCents());
     }
 
     /** Returns the paddles that the ring has reserved for this session's commands, for {@code PaddleReservations} to add to. */

@@ -6,8 +6,8 @@ import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.EventKind;
-import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
 
 /** Who listens to one auction in one client, and what a late listener must still be told. */
@@ -19,7 +19,7 @@ final class Audience {
     private final List<AuctionListener> listeners = new ArrayList<>();
     private AuctionEvent closing;
     private boolean untold;
-    private long endsAtMs = Outcome.ABSENT;
+    private long endsAtMs = ReportedOutcome.ABSENT;
     private long timeMs;
     private String lastNotice = "";
 
@@ -78,14 +78,14 @@ final class Audience {
 
     /** An accepted bid may move the end (rules.md): told as an event of its own, under the bid's number. */
     private void tellExtension(AuctionEvent event) {
-        long end = event.outcome().lot().isEmpty() ? event.outcome().endsAtMs() : Outcome.ABSENT; // a lot's end is not the sale's
-        boolean moved = endsAtMs != Outcome.ABSENT && end > endsAtMs && event.kind() == EventKind.BID;
-        if (end != Outcome.ABSENT) {
+        long end = event.outcome().lot().isEmpty() ? event.outcome().endsAtMs() : ReportedOutcome.ABSENT; // a lot's end is not the sale's
+        boolean moved = endsAtMs != ReportedOutcome.ABSENT && end > endsAtMs && event.kind() == EventKind.BID;
+        if (end != ReportedOutcome.ABSENT) {
             endsAtMs = end;
         }
         if (moved) {
             each(new AuctionEvent(auctionId, event.seq(), event.timeMs(),
-                    Outcome.of("{\"type\":\"extended\",\"endsAtMs\":" + end + "}"), event.own(), "extended"));
+                    ReportedOutcome.of("{\"type\":\"extended\",\"endsAtMs\":" + end + "}"), event.own(), EventKind.EXTENDED));
         }
     }
 
@@ -115,7 +115,7 @@ final class Audience {
 
     /** Auction time that was left at the last event; without an end, for ever. */
     long leftMs() {
-        return endsAtMs == Outcome.ABSENT ? Long.MAX_VALUE : endsAtMs - timeMs;
+        return endsAtMs == ReportedOutcome.ABSENT ? Long.MAX_VALUE : endsAtMs - timeMs;
     }
 
     void onSilence(long seconds) {

@@ -8,8 +8,8 @@ import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.LeaveResult;
 import org.gavel.protocol.client.NoAnswerException;
-import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.ReportedOutcome;
 
 /**
  * One command of a session on its way: its bytes, and the future that its one answer completes.
@@ -19,7 +19,7 @@ import org.gavel.protocol.client.RefusedException;
 public final class Command<T> {
     /** Makes what the caller is told of the entry's place and outcome. */
     interface Result<T> {
-        T of(long seq, Outcome outcome);
+        T of(long seq, ReportedOutcome outcome);
     }
 
     /** Null for a join that still waits for its paddle; it and all later commands are held back until then. */
@@ -75,13 +75,13 @@ public final class Command<T> {
     }
 
     /** Number 0 stands for 'the auction was over': nothing to refuse then. */
-    private static void refuseUnlessDone(long seq, Outcome outcome) {
-        if (seq != 0 && outcome.reason() != null && !outcome.result().equals("accepted")) {
+    private static void refuseUnlessDone(long seq, ReportedOutcome outcome) {
+        if (seq != 0 && outcome.reason() != null && !outcome.isAccepted()) {
             throw new RefusedException(outcome.reason());
         }
     }
 
-    public void answer(long seq, Outcome outcome) {
+    public void answer(long seq, ReportedOutcome outcome) {
         if (lateAnswer != null) {
             lateAnswer.complete(new BidResult(seq, outcome.asAnswerTo(body)));
             return;
@@ -102,7 +102,7 @@ public final class Command<T> {
      * @param failure   why, or null: it is over
      * @param afterward what the auction would answer now
      */
-    void end(ClientException failure, Outcome afterward) {
+    void end(ClientException failure, ReportedOutcome afterward) {
         if (failure != null) {
             fail(failure);
         } else if (join || leave || !everSent) {

@@ -2,8 +2,11 @@ package org.gavel.protocol.client.session;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.JoinResult;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.ReportedOutcome;
+import org.gavel.protocol.client.requests.ReplyJson;
 import org.gavel.protocol.client.requests.ServerCalls;
 import org.gavel.protocol.messages.RequestKind;
 
@@ -55,11 +58,19 @@ final class JoinCommands {
      */
     void onAttached(String snapshot) {
         if (stage == Stage.AWAITING_SNAPSHOT) {
-            Outcome state = Outcome.of(snapshot == null ? "{}" : snapshot);
-            boolean isOpen = !state.text("state", "pending").equals("pending");
+            ReportedOutcome state = ReportedOutcome.of(snapshot == null ? "{}" : snapshot);
+            boolean isOpen = state.status() != AuctionStatus.PENDING;
             paddle = isOpen ? null : Integer.valueOf(NOT_ALLOTTED); // An auction that has yet to open may be a sale.
-            stage = state.text("sale", null) == null ? Stage.READY : Stage.NEEDS_PADDLE;
+            stage = state.isSale() ? Stage.NEEDS_PADDLE : Stage.READY;
             advance();
+        }
+    }
+
+    private static int paddleIn(String reply) {
+        try {
+            return ReplyJson.parse(reply, fields -> (int) fields.number("paddle"));
+        } catch (NoAnswerException e) {
+            return NOT_ALLOTTED;
         }
     }
 
@@ -72,7 +83,7 @@ final class JoinCommands {
         } else if (stage == Stage.NEEDS_PADDLE && !incomplete.isEmpty()) {
             stage = Stage.AWAITING_PADDLE;
             calls.call(RequestKind.PADDLE, leftMs -> "{}", TIMEOUT_MS).whenComplete((body, failure) -> {
-                paddle = failure == null ? (int) Outcome.of(body).number("paddle") : NOT_ALLOTTED;
+                paddle = failure == null ? paddleIn(body) : NOT_ALLOTTED;
                 stage = Stage.READY;
                 advance();
                 onPaddle.run();

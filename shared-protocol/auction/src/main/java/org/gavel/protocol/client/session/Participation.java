@@ -1,7 +1,7 @@
 package org.gavel.protocol.client.session;
 
 import org.gavel.protocol.client.AuctionEvent;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 
 /** A client's own part in an auction, from what it asked for and what the stream and the answers say became of it. */
 final class Participation {
@@ -83,7 +83,7 @@ final class Participation {
     }
 
     /** A command of this session was answered outside the stream. */
-    void note(Command<?> answered, Outcome outcome) {
+    void note(Command<?> answered, ReportedOutcome outcome) {
         boolean accepted = !outcome.isRejected();
         joined |= answered.join && accepted;
         if (answered.leave && accepted && leaveAsked) {

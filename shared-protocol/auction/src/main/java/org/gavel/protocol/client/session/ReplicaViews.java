@@ -7,9 +7,9 @@ import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.NoAnswerException;
-import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.view.LotInfoCache;
 import org.gavel.protocol.client.view.SingleSale;
@@ -57,7 +57,7 @@ final class ReplicaViews {
     }
 
     /** Shows the end of a single auction from its stored result, which is all that remains of it. */
-    void onResult(Outcome result) {
+    void onResult(ReportedOutcome result) {
         if (!state.isSale() && audience.wantsSale(false)) {
             notificationScheduled = false;
             audience.tell(SingleSale.ended(auctionId, state, result, timeMs, bidder), false);
@@ -160,14 +160,14 @@ final class ReplicaViews {
      * Infers the outcome of a command whose answer can no longer arrive. Returns null unless the command made the
      * highest bid on a lot, because any other bid may have been accepted and then outbid.
      */
-    Outcome inferOutcome(CommandId command) {
+    ReportedOutcome inferOutcome(CommandId command) {
         if (!state.isSale()) {
             return null;
         }
         return state.snapshot().sale().lots().stream()
                 .filter(lot -> lot.leadingBid().equals(command))
                 .findFirst()
-                .map(Outcome::leading)
+                .map(ReportedOutcome::leading)
                 .orElse(null);
     }
 

@@ -5,12 +5,11 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
-import java.util.stream.Stream;
 import org.gavel.protocol.auction.HighBid;
 import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.auction.sale.SaleRecord;
 import org.gavel.protocol.auction.state.AuctionSnapshot;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -28,15 +27,16 @@ public final class SecretAmounts {
     private SecretAmounts() {}
 
     /** Returns the snapshot as this reader may see it. */
-    public static Outcome inSnapshot(Outcome snapshot, Uid reader) {
-        boolean hasSecrets = Stream.of("sale", HighBid.MAXIMUM_FIELD, AuctionSnapshot.GUESTS_FIELD)
-                .anyMatch(field -> snapshot.text(field, null) != null);
-        boolean hasReserve = snapshot.text("item", "").contains(RESERVE);
-        return inEnd(hasSecrets || hasReserve ? Outcome.of(filter(snapshot.json(), reader)) : snapshot);
+    public static ReportedOutcome inSnapshot(ReportedOutcome snapshot, Uid reader) {
+        String json = snapshot.json();
+        return inEnd(
+                snapshot.mayHoldMaximum() || json.contains(RESERVE)
+                        ? ReportedOutcome.of(filter(json, reader))
+                        : snapshot);
     }
 
     /** Returns an outcome whose reason does not name the reserve that was missed. */
-    static Outcome inEnd(Outcome outcome) {
+    static ReportedOutcome inEnd(ReportedOutcome outcome) {
         Reason shown = outcome.why().withoutReserve();
         if (shown.equals(outcome.why())) {
             return outcome;
@@ -44,16 +44,16 @@ public final class SecretAmounts {
         JsonObject json = JsonParser.parseString(outcome.json()).getAsJsonObject();
         json.remove(Reason.TEXT_FIELD);
         json.remove(Reason.ARGUMENTS_FIELD);
-        return Outcome.of(shown.addTo(json).toString());
+        return ReportedOutcome.of(shown.addTo(json).toString());
     }
 
     /** Returns the stored result as this reader may see it. */
-    public static Outcome inResult(Outcome result, Uid reader) {
+    public static ReportedOutcome inResult(ReportedOutcome result, Uid reader) {
         String json = result.json();
         String record = SaleRecord.of(json);
         return record.isEmpty()
                 ? inEnd(result)
-                : Outcome.of(SaleRecord.with(SaleRecord.without(json), filter(record, reader)));
+                : ReportedOutcome.of(SaleRecord.with(SaleRecord.without(json), filter(record, reader)));
     }
 
     private static String filter(String json, Uid reader) {

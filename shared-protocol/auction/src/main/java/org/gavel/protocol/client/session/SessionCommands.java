@@ -7,8 +7,8 @@ import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.NoAnswerException;
-import org.gavel.protocol.client.Outcome;
 import org.gavel.protocol.client.RefusedException;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.requests.ServerCalls;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.Uid;
@@ -121,7 +121,7 @@ final class SessionCommands {
         return window.answered(sequence);
     }
 
-    void answer(Command<?> command, long index, Outcome outcome) {
+    void answer(Command<?> command, long index, ReportedOutcome outcome) {
         unansweredBids.answered(command.sequence, command.kind == BidKind.BID ? command.amountCents : 0, outcome);
         command.answer(index, outcome);
     }
@@ -162,11 +162,11 @@ final class SessionCommands {
             ClientException failure,
             long mayBeTaken,
             AuctionEvent closing,
-            Outcome afterward,
-            Function<CommandId, Outcome> ofSale) {
+            ReportedOutcome afterward,
+            Function<CommandId, ReportedOutcome> ofSale) {
         timers.cancelAll();
         for (Command<?> command : window.clear()) {
-            Outcome inferred = !command.everSent || failure != null
+            ReportedOutcome inferred = !command.everSent || failure != null
                     ? null
                     : unansweredBids.judge(command.sequence, command.kind, command.amountCents, closing);
             if (command.everSent && inferred == null) {

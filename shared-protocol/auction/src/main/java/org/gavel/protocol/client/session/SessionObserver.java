@@ -1,6 +1,7 @@
 package org.gavel.protocol.client.session;
 
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.auction.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.wire.LogEntry;
 
 /** Hears each change of the {@link LogReplica} of an {@link AuctionSession}. */
@@ -17,10 +18,10 @@ public interface SessionObserver {
     default void onSnapshot() {}
 
     /** Receives a committed entry and its outcome, which is null if the replica did not apply it. */
-    default void onEntry(LogEntry entry, org.gavel.protocol.auction.Outcome outcome) {}
+    default void onEntry(LogEntry entry, Outcome outcome) {}
 
     /** Receives the stored result of an auction whose group does not exist any more. */
-    default void onResult(Outcome result) {}
+    default void onResult(ReportedOutcome result) {}
 
     /** Receives the auctioneer's clock from a heartbeat. */
     default void onAuctionTime(long timeMs) {}

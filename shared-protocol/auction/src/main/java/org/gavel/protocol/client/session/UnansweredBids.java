@@ -5,7 +5,7 @@ import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.client.AuctionEvent;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 
 /**
  * What became of a session's bids whose answers can come no more, since the auction's group is gone: its result tells most of it. It names the command that made
@@ -26,7 +26,7 @@ final class UnansweredBids {
     }
 
     /** @param amountCents of a plain bid; 0: of another command */
-    void answered(long sequence, long amountCents, Outcome outcome) {
+    void answered(long sequence, long amountCents, ReportedOutcome outcome) {
         if (!outcome.isRejected() && amountCents > acceptedCents) {
             accepted(sequence, amountCents);
         }
@@ -44,11 +44,11 @@ final class UnansweredBids {
      * @param closing     the event that ended the auction, or null
      * @return the bid's outcome; null if nobody can tell, as of one that was outbid in any case, or in an auction that was cancelled
      */
-    Outcome judge(long sequence, BidKind kind, long amountCents, AuctionEvent closing) {
+    ReportedOutcome judge(long sequence, BidKind kind, long amountCents, AuctionEvent closing) {
         if (kind == null || closing == null || closing.outcome().kind() != EntryKind.CLOSED) {
             return null;
         }
-        Outcome result = closing.outcome();
+        ReportedOutcome result = closing.outcome();
         if (result.isLedBy(session, sequence)) {
             accepted(sequence, kind == BidKind.BID ? amountCents : 0);
             return accepted(result, kind == BidKind.BID ? amountCents : result.priceCents());
@@ -59,11 +59,11 @@ final class UnansweredBids {
             case MAXIMUM -> result.bids() == 0; // It may have been set and lowered again, which leaves no trace.
             case BUY_NOW -> true;
         };
-        return notTaken ? Outcome.tooLate(ReasonCode.BID_NOT_TAKEN.with(auctionId), result.priceCents()) : null;
+        return notTaken ? ReportedOutcome.tooLate(ReasonCode.BID_NOT_TAKEN.with(auctionId), result.priceCents()) : null;
     }
 
-    private static Outcome accepted(Outcome result, long amountCents) {
-        return Outcome.ofFields("type", "bid", "result", "accepted", "by", result.leader(), "name", result.leaderName(), "amountCents", amountCents,
+    private static ReportedOutcome accepted(ReportedOutcome result, long amountCents) {
+        return ReportedOutcome.ofFields("type", "bid", "result", "accepted", "by", result.leader(), "name", result.leaderName(), "amountCents", amountCents,
             "priceCents", result.priceCents(), "leader", result.leader(), "leaderName", result.leaderName(), "bids", result.bids(),
             BidDetails.BUY_NOW_FIELD, result.isBuyNow() ? true : null);
     }

@@ -10,7 +10,7 @@ import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.identity.Uid;
 
 /** Shows the item of a single auction as a lot, without its reserve or anybody else's maximum. */
@@ -32,7 +32,7 @@ public final class SingleLot {
     }
 
     /** Returns the item as the stored result shows it. Its title is empty if the state has never had the terms. */
-    public static LotInfo of(AuctionState auction, Outcome result) {
+    public static LotInfo of(AuctionState auction, ReportedOutcome result) {
         if (result.kind() != EntryKind.CLOSED) {
             Standing before = new Standing(auction.standing().priceCents(), Uid.NOBODY, "", 0, 0, 0);
             return lot(auction, LotPhase.WITHDRAWN, before, null, 0);
@@ -44,7 +44,7 @@ public final class SingleLot {
                 0,
                 result.bids(),
                 result.endsAtMs());
-        boolean belowReserve = ReasonCode.RESERVE_NOT_REACHED.code().equals(result.reasonCode());
+        boolean belowReserve = result.hasReason(ReasonCode.RESERVE_NOT_REACHED);
         return lot(auction, result.sold() ? LotPhase.SOLD : LotPhase.PASSED, end, belowReserve ? false : null, 0);
     }
 

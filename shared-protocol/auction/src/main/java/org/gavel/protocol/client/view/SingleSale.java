@@ -10,7 +10,7 @@ import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 
@@ -25,9 +25,9 @@ public final class SingleSale {
     }
 
     /** Returns an auction as its stored result shows it. The state may be older than the result, or empty. */
-    public static SaleInfo ended(String auctionId, AuctionState auction, Outcome result, long timeMs, Uid reader) {
-        return sale(
-                auctionId, auction, SingleLot.of(auction, result), Math.max(0, result.number("seq")), timeMs, reader);
+    public static SaleInfo ended(
+            String auctionId, AuctionState auction, ReportedOutcome result, long timeMs, Uid reader) {
+        return sale(auctionId, auction, SingleLot.of(auction, result), result.seq(), timeMs, reader);
     }
 
     private static SaleInfo sale(

@@ -7,7 +7,8 @@ import static org.gavel.protocol.auction.BidKind.MAXIMUM;
 
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.Outcome;
+import org.gavel.protocol.client.EventKind;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
 
@@ -19,8 +20,8 @@ class UnansweredBidsTest {
 
     @Test
     void shouldKnowTheWinningBid() {
-        Outcome told = bids.judge(1, BID, 500, closed(SESSION, 1, 500));
-        assertThat(told.result()).isEqualTo("accepted");
+        ReportedOutcome told = bids.judge(1, BID, 500, closed(SESSION, 1, 500));
+        assertThat(told.isAccepted()).isTrue();
         assertThat(told.priceCents()).isEqualTo(500);
     }
 
@@ -45,8 +46,8 @@ class UnansweredBidsTest {
 
     @Test
     void shouldRejectWhatOffersNoMoreThanAnAcceptedBidBeforeIt() {
-        bids.answered(1, 500, Outcome.of("{\"type\":\"bid\",\"result\":\"accepted\"}"));
-        bids.answered(2, 700, Outcome.of("{\"type\":\"bid\",\"result\":\"rejected\"}"));
+        bids.answered(1, 500, ReportedOutcome.of("{\"type\":\"bid\",\"result\":\"accepted\"}"));
+        bids.answered(2, 700, ReportedOutcome.of("{\"type\":\"bid\",\"result\":\"rejected\"}"));
         assertThat(bids.judge(3, BID, 500, closed(OTHER, 1, 700)).isRejected()).isTrue();
         assertThat(bids.judge(4, BID, 600, closed(OTHER, 1, 700))).isNull();
     }
@@ -65,7 +66,7 @@ class UnansweredBidsTest {
 
     @Test
     void shouldKnowOfAMaximumOnlyThatItWon() {
-        Outcome told = bids.judge(1, MAXIMUM, 900, closed(SESSION, 1, 500));
+        ReportedOutcome told = bids.judge(1, MAXIMUM, 900, closed(SESSION, 1, 500));
         assertThat(new BidResult(0, told).winning()).isTrue();
         assertThat(told.json()).doesNotContain("900");
         assertThat(bids.judge(2, MAXIMUM, 900, closed(OTHER, 1, 500))).as("it may have been lowered again").isNull();
@@ -80,8 +81,8 @@ class UnansweredBidsTest {
 
     @Test
     void shouldNotRejectABidThatMayHaveTiedWithAMaximum() {
-        Outcome tied = Outcome.closedBy(Outcome.of("{\"state\":\"closed\",\"priceCents\":500,\"bids\":3,\"tied\":true}"));
-        AuctionEvent closed = new AuctionEvent("lamp-1", 9, 0, tied, false, "closed");
+        ReportedOutcome tied = ReportedOutcome.closedBy(ReportedOutcome.of("{\"state\":\"closed\",\"priceCents\":500,\"bids\":3,\"tied\":true}"));
+        AuctionEvent closed = new AuctionEvent("lamp-1", 9, 0, tied, false, EventKind.CLOSED);
         assertThat(bids.judge(1, BID, 500, closed)).isNull();
         assertThat(bids.judge(2, BID, 501, closed).isRejected()).isTrue();
     }
@@ -91,8 +92,8 @@ class UnansweredBidsTest {
     }
 
     private static AuctionEvent end(String type, long session, long sequence, long priceCents) {
-        Outcome result = Outcome.of("{\"type\":\"" + type + "\",\"result\":\"accepted\",\"priceCents\":" + priceCents + ",\"leader\":\"00000000000000aa\",\"leaderSession\":\""
+        ReportedOutcome result = ReportedOutcome.of("{\"type\":\"" + type + "\",\"result\":\"accepted\",\"priceCents\":" + priceCents + ",\"leader\":\"00000000000000aa\",\"leaderSession\":\""
                 + new Uid(session) + "\",\"leaderSequence\":" + sequence + "}");
-        return new AuctionEvent("lamp-1", 9, 0, result, false, "closed");
+        return new AuctionEvent("lamp-1", 9, 0, result, false, EventKind.CLOSED);
     }
 }

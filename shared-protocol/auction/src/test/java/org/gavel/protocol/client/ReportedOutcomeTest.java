@@ -6,30 +6,56 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.nio.charset.StandardCharsets;
 import org.gavel.protocol.auction.AuctionCommand;
+import org.gavel.protocol.auction.EntryKind;
+import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.client.session.Commands;
 import org.gavel.protocol.identity.Address;
 import org.junit.jupiter.api.Test;
 
-class OutcomeTest {
+class ReportedOutcomeTest {
     @Test
     void shouldReadEveryFieldOfABid() {
-        Outcome outcome = Outcome.of("{\"type\":\"bid\",\"result\":\"rejected\",\"by\":\"00000000000000aa\",\"name\":\"J\\u00f6rg \\\"x\\\"\",\"amountCents\":5,"
+        ReportedOutcome outcome = ReportedOutcome.of("{\"type\":\"bid\",\"result\":\"rejected\",\"by\":\"00000000000000aa\",\"name\":\"J\\u00f6rg \\\"x\\\"\",\"amountCents\":5,"
                 + "\"priceCents\":9000000000000000,\"leaderName\":\"ada\",\"minimumCents\":105,\"bids\":2,\"endsAtMs\":60000,\"reason\":\"too small\"}");
         assertThat(outcome.isBid()).isTrue();
-        assertThat(outcome.result()).isEqualTo("rejected");
+        assertThat(outcome.isRejected()).isTrue();
         assertThat(outcome.name()).isEqualTo("Jörg \"x\"");
         assertThat(outcome.amountCents()).isEqualTo(5);
         assertThat(outcome.priceCents()).isEqualTo(9_000_000_000_000_000L);
         assertThat(outcome.minimumCents()).isEqualTo(105);
         assertThat(outcome.reason()).isEqualTo("too small");
         assertThat(outcome.winner()).isEmpty();
-        assertThat(outcome.number("nothing")).isEqualTo(Outcome.ABSENT);
+        assertThat(outcome.purchased()).isZero();
+    }
+
+    @Test
+    void shouldReadTheSameWithTheFastReaderAndTheGeneralParser() {
+        String plain = "{\"type\":\"bid\",\"result\":\"rejected\",\"name\":\"Jörg\",\"amountCents\":0,\"priceCents\":9000000000000000,"
+                + "\"reasonCode\":\"bid-too-low\",\"reasonArgs\":[\"5\",\"105\"],\"bids\":2}";
+        for (String json : new String[] {plain, " " + plain}) {
+            ReportedOutcome outcome = ReportedOutcome.of(json);
+            assertThat(outcome.kind()).isEqualTo(EntryKind.BID);
+            assertThat(outcome.isRejected()).isTrue();
+            assertThat(outcome.name()).isEqualTo("Jörg");
+            assertThat(outcome.amountCents()).isZero();
+            assertThat(outcome.priceCents()).isEqualTo(9_000_000_000_000_000L);
+            assertThat(outcome.hasReason(ReasonCode.BID_TOO_LOW)).isTrue();
+            assertThat(outcome.bids()).isEqualTo(2);
+            assertThat(outcome.endsAtMs()).isEqualTo(ReportedOutcome.ABSENT);
+        }
+    }
+
+    @Test
+    void shouldTakeOnlyWholeNumbers() {
+        for (String value : new String[] {"1.5", "1e3", "\"7\"", "true", "[\"7\"]", "12345678901234567890"}) {
+            assertThat(ReportedOutcome.of("{\"bids\":" + value + "}").bids()).as(value).isEqualTo(ReportedOutcome.ABSENT);
+        }
     }
 
     @Test
     void shouldStepOverNestedValuesWhiteSpaceAndNull() {
-        Outcome outcome = Outcome.of(" { \"people\" : [ {\"a\":\"]}\"}, 3 ] ,\n\"leader\":null, \"sold\": true, \"priceCents\" : 7 } ");
-        assertThat(outcome.text("people", "")).isEqualTo("[ {\"a\":\"]}\"}, 3 ]");
+        ReportedOutcome outcome = ReportedOutcome.of(" { \"sale\" : [ {\"a\":\"]}\"}, 3 ] ,\n\"leader\":null, \"sold\": true, \"priceCents\" : 7 } ");
+        assertThat(outcome.isSale()).isTrue();
         assertThat(outcome.leader()).isEmpty();
         assertThat(outcome.sold()).isTrue();
         assertThat(outcome.priceCents()).isEqualTo(7);
@@ -38,19 +64,19 @@ class OutcomeTest {
     @Test
     void shouldCallAnythingThatIsNoObjectUnreadableAndNeverThrow() {
         for (String broken : new String[] {"", "{", "[]", "{\"a\"}", "{\"a\":}", "{\"a\":1", "{\"a\":\"x", "{\"a\":1}x", "{\"a\":\"\\u12\"}", "{\"a\":[}", "nul"}) {
-            Outcome outcome = Outcome.of(broken);
-            assertThat(outcome.type()).as(broken).isEqualTo("unreadable");
-            assertThat(outcome.priceCents()).isEqualTo(Outcome.ABSENT);
+            ReportedOutcome outcome = ReportedOutcome.of(broken);
+            assertThat(outcome.kind()).as(broken).isEqualTo(EntryKind.UNREADABLE);
+            assertThat(outcome.priceCents()).isEqualTo(ReportedOutcome.ABSENT);
         }
     }
 
     @Test
     void shouldReadEveryPrefixOfAnObjectWithoutThrowing() {
-        String whole = "{\"type\":\"bid\",\"x\":{\"y\":[1,\"\\\\\"]},\"n\":-12,\"t\":\"\\u0041\"}";
+        String whole = "{\"type\":\"bid\",\"x\":{\"y\":[1,\"\\\\\"]},\"n\":-12,\"name\":\"\\u0041\"}";
         for (int length = 0; length < whole.length(); length++) {
-            assertThat(Outcome.of(whole.substring(0, length)).text("t", "-")).isIn("-", "A");
+            assertThat(ReportedOutcome.of(whole.substring(0, length)).name()).isEmpty();
         }
-        assertThat(Outcome.of(whole).text("t", "-")).isEqualTo("A");
+        assertThat(ReportedOutcome.of(whole).name()).isEqualTo("A");
     }
 
     @Test
