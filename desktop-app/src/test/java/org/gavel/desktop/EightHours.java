@@ -1,5 +1,8 @@
 package org.gavel.desktop;
 
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
+import static org.gavel.protocol.client.AuctionListBuilder.aList;
+
 import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
@@ -15,7 +18,6 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ItemInfo;
 
 /**
@@ -72,10 +74,9 @@ final class EightHours {
         long round = passedMs / AUCTION_MS;
         List<AuctionInfo> auctions = new ArrayList<>();
         for (int i = 0; i < AUCTIONS; i++) {
-            auctions.add(new AuctionInfo("lamp-" + (round * AUCTIONS + i), 2 + round * AUCTIONS + i, "lamp", "Banker's lamp", "running", "000000000000000b", List.of(),
-                4_000 + passedMs % AUCTION_MS, "noa", passedMs % AUCTION_MS / 1_000, AUCTION_MS - passedMs % AUCTION_MS, null));
+            auctions.add(anAuction("lamp-" + (round * AUCTIONS + i)).group(2 + round * AUCTIONS + i).itemId("lamp").title("Banker's lamp").active("000000000000000b").priceCents(4_000 + passedMs % AUCTION_MS).leader("noa").bids(passedMs % AUCTION_MS / 1_000).endsInMs(AUCTION_MS - passedMs % AUCTION_MS).build());
         }
-        return new Market(new AuctionList(List.of(new ItemInfo("lamp", "Banker's lamp", null, 4_000, 500, null)), auctions, null), null, nowMs, "");
+        return new Market(aList(List.of(new ItemInfo("lamp", "Banker's lamp", null, 4_000, 500, null, null, null, false)), auctions).build(), null, nowMs, "");
     }
 
     /** As the kernel counts it; Linux only. */

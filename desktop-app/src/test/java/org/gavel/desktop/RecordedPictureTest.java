@@ -72,7 +72,7 @@ class RecordedPictureTest {
                 feed.say(Statuses.member(i, 3));
             }
             if (events) {
-                feed.happen(new TraceEvent(
+                feed.happen(TraceEvent.of(
                         feed.nowMs(), new Uid(1), "election", "started", 1, Uid.NOBODY, "election " + second));
             }
             if (second == seconds && end.equals("a node is lost")) {
@@ -80,8 +80,7 @@ class RecordedPictureTest {
             }
             if (second == seconds && end.equals("nobody is heard")) {
                 feed.pass(60_000);
-                feed.happen(
-                        new TraceEvent(feed.nowMs(), new Uid(1), "link", "dropped", 1, Uid.NOBODY, "the last word"));
+                feed.happen(TraceEvent.of(feed.nowMs(), new Uid(1), "link", "dropped", 1, Uid.NOBODY, "the last word"));
             }
             FeedFrame frame = feed.take();
             recorder.record(new Tick(model.absorb(frame), frame.events(), List.of(), frame.reset()));

@@ -1,6 +1,7 @@
 package org.gavel.desktop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -75,8 +76,10 @@ class WindowSaleMeasurement {
                 .join()
                 .auctionId();
         List<SaleLot> lots = IntStream.rangeClosed(1, LOTS)
-                .mapToObj(lot -> new SaleLot(
-                        Integer.toString(lot), "Thing number " + lot, "as good as new", 1_000, 0, 0, "", ""))
+                .mapToObj(lot -> aLot(Integer.toString(lot), "Thing number " + lot)
+                        .description("as good as new")
+                        .start(1_000)
+                        .build())
                 .toList();
         List<SaleWord> commands = new ArrayList<>(List.of(SaleWord.lots(lots), SaleWord.begin()));
         IntStream.range(1, LOTS / 2).forEach(lot -> commands.addAll(List.of(SaleWord.passed(""), SaleWord.next(""))));

@@ -26,8 +26,6 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gavel.protocol.auction.DescribedLot;
-import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.election.Quorum;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -91,15 +89,6 @@ class ArchitectureTest {
                         .and(DescribedPredicate.not(describe("its values", c -> c.getName().matches(PROTOCOL + "wire.(Finding|FailureCause|ElectionRecord.*|Succession)"))))
                         .and(DescribedPredicate.not(describe("itself", c -> c.getName().startsWith(TRACE_EVENT) || c.getName().equals(TRACE_KIND)))))
                 .because("it and its kind are the only classes of monitor that lower layers use").check(CLASSES);
-    }
-
-    @Test
-    void shouldPassTheTextsOfALotAsOneValue() {
-        noClasses().should().callConstructorWhere(describe("builds a lot from single texts",
-                call -> call.getTargetOwner().isAssignableTo(DescribedLot.class)
-                        && call.getTarget().getRawParameterTypes().stream().noneMatch(type -> type.isEquivalentTo(LotTexts.class))
-                        && !(call.getOrigin().isConstructor() && call.getOriginOwner().equals(call.getTargetOwner()))))
-                .because("those constructors are kept for other programs, and would drop a newer text").check(CLASSES);
     }
 
     @Test

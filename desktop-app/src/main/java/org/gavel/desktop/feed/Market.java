@@ -18,7 +18,7 @@ public record Market(AuctionList list, ClusterStatus status, long atMs, String t
 
     /** Which copies of an auction are here that stands still, as too few are; empty if it goes on. */
     public Optional<AuctionInfo.Copies> standstill(String auctionId) {
-        return list == null ? Optional.empty() : list.auctions().stream().filter(a -> a.auctionId().equals(auctionId) && a.standsStill()).map(AuctionInfo::copies).findFirst();
+        return list == null ? Optional.empty() : list.auctions().stream().filter(a -> a.auctionId().equals(auctionId) && a.standsStill()).map(auction -> auction.nodes().copies()).findFirst();
     }
 
     /** How many machines there are, of which the window has heard so many: members that were off all the time count, too. */

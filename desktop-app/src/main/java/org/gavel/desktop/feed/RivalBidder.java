@@ -113,8 +113,8 @@ public final class RivalBidder {
         contests.keySet().retainAll(listed);
         for (AuctionInfo auction : list.auctions()) {
             Contest contest = contests.computeIfAbsent(auction.group(), group -> new Contest());
-            contest.sightings = auction.bids() == contest.bidsSeen ? contest.sightings + 1 : 1;
-            contest.bidsSeen = auction.bids();
+            contest.sightings = auction.bidding().bids() == contest.bidsSeen ? contest.sightings + 1 : 1;
+            contest.bidsSeen = auction.bidding().bids();
             if (isLedByAnother(auction)
                     && contest.sightings >= SIGHTINGS
                     && contest.ownBids < BIDS_MAX
@@ -127,9 +127,9 @@ public final class RivalBidder {
     private static boolean isLedByAnother(AuctionInfo auction) {
         return !auction.isSale()
                 && auction.status() == AuctionStatus.RUNNING
-                && auction.endsInMs() > LAST_BID_MS
-                && auction.bids() > 0
-                && !NAME.equals(auction.leader());
+                && auction.bidding().endsInMs() > LAST_BID_MS
+                && auction.bidding().bids() > 0
+                && !NAME.equals(auction.bidding().leader());
     }
 
     /** The manager's list lags behind the auction, so the auctioneer's quote decides whether and what to bid. */

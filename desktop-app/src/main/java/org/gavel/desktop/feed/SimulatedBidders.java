@@ -82,7 +82,10 @@ final class SimulatedBidders {
                     index + "/" + saleId + "/" + lot.lot(),
                     any -> Math.max(MIN_CENTS, lot.priceCents()) * (1 + random.nextInt(LIMIT_FACTOR_MAX)));
             if (lot.minimumCents() <= limit
-                    && !bidders.get(index).settings().name().equals(lot.leaderName())) {
+                    && !bidders.get(index)
+                            .settings()
+                            .name()
+                            .equals(lot.highBidder().name())) {
                 bidders.get(index).say(saleId, SaleWord.bid(lot.lot(), lot.minimumCents(), 0));
             }
         }

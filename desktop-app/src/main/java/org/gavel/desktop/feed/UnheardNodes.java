@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.status.KeptDownNode;
+import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.wire.InjectedFault;
 
@@ -41,7 +42,7 @@ public final class UnheardNodes {
                     InjectedFault.Kind.KEEP_DOWN,
                     node.forMs() + (known == null ? 0 : market.atMs() - known.heardMs())));
             if (known == null) {
-                NodeInfo info = new NodeInfo(node.uid(), node.name(), node.address(), "idle", null, 0, -1, true);
+                NodeInfo info = new NodeInfo(node.uid(), node.name(), node.address(), Duty.IDLE, null, 0, -1, true);
                 all.put(
                         node.uid(),
                         new NodeReport(
@@ -72,7 +73,7 @@ public final class UnheardNodes {
                 node.address(),
                 node.incarnation(),
                 "member",
-                node.role(),
+                node.role().word(),
                 node.auctionId() == null ? "" : node.auctionId(),
                 view,
                 0,

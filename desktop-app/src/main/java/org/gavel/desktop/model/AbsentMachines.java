@@ -12,6 +12,7 @@ import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.feed.UnheardNodes;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.StatusReports;
 import org.gavel.protocol.replication.GroupReport;
@@ -52,7 +53,8 @@ final class AbsentMachines {
             absent.computeIfAbsent(
                     voter.uid(),
                     uid -> UnheardNodes.status(
-                            new NodeInfo(uid, node.name(), node.address(), "idle", null, node.incarnation(), -1, true),
+                            new NodeInfo(
+                                    uid, node.name(), node.address(), Duty.IDLE, null, node.incarnation(), -1, true),
                             "",
                             "",
                             "",

@@ -319,7 +319,7 @@ public final class ClusterModel {
         AuctionInfo info = frame.market().list() == null ? null
             : frame.market().list().auctions().stream().filter(auction::isThatOf).findFirst().orElse(null);
         return new GroupView(auction.auctionId(), members.stream().map(NodeView::uid).toList(), active == null ? Uid.NOBODY : active.uid(), active == null,
-            GroupView.followersOf(active, members), GroupView.noticeOf(actives), info == null || !info.isReported() ? -1 : info.priceCents(),
-            info == null ? 0 : info.bids());
+            GroupView.followersOf(active, members), GroupView.noticeOf(actives), info == null || !info.isReported() ? -1 : info.bidding().priceCents(),
+            info == null ? 0 : info.bidding().bids());
     }
 }

@@ -22,7 +22,7 @@ public enum SaleStep {
     public static SaleStep of(SaleInfo sale) {
         return switch (sale.phase()) {
             case PREPARED -> hasLotsLeft(sale) ? START : ADD_LOT;
-            case RUNNING -> sale.saleWay() == SaleWay.LIVE && !hasLotsLeft(sale) ? END : OPEN;
+            case RUNNING -> sale.way() == SaleWay.LIVE && !hasLotsLeft(sale) ? END : OPEN;
             case PAUSED -> OPEN;
             case FINISHED -> RESULTS;
         };

@@ -1,6 +1,7 @@
 package org.gavel.desktop.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionListBuilder.aList;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +16,6 @@ import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.ui.ScreenId;
-import org.gavel.protocol.client.AuctionList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,7 +45,7 @@ class PictureTest {
     @Test
     void shouldWaitForARingThatAgreesAndLookAtItForAWhile() {
         FakeFeed feed = FakeFeed.ringOf(4);
-        feed.market(new Market(new AuctionList(List.of(), List.of(), null), null, feed.nowMs(), ""));
+        feed.market(new Market(aList(List.of(), List.of()).build(), null, feed.nowMs(), ""));
         ClusterView settled = new ClusterModel().absorb(feed.take());
         Picture picture = new Picture(false, ScreenId.CLUSTER);
         assertThat(picture.isReady(ClusterView.EMPTY, 100)).isFalse();

@@ -14,7 +14,7 @@ class FeedBufferTest {
     private final FeedBuffer buffer = new FeedBuffer();
 
     private static TraceEvent event(long number) {
-        return new TraceEvent(number, new Uid(1), "ring", "view", 1, Uid.NOBODY, "event " + number);
+        return TraceEvent.of(number, new Uid(1), "ring", "view", 1, Uid.NOBODY, "event " + number);
     }
 
     private static NodeStatus start(NodeStatus s, long incarnation) {

@@ -32,16 +32,16 @@ class RivalBidderTest {
         AuctionClient user = world.newClient("mika").client();
         String id = await(world.newClient("sam").client().start(StartRequest.of("lamp", 600_000)))
                 .auctionId();
-        assertThat(later(user).bids()).isZero();
+        assertThat(later(user).bidding().bids()).isZero();
 
         for (int round = 1; round <= RivalBidder.BIDS_MAX; round++) {
             await(user.bid(id, await(user.quote(id)).minimumCents(), null));
             AuctionInfo auction = later(user);
-            assertThat(auction.leader()).isEqualTo("Robin (automatic)");
-            assertThat(auction.bids()).isEqualTo(2L * round);
+            assertThat(auction.bidding().leader()).isEqualTo("Robin (automatic)");
+            assertThat(auction.bidding().bids()).isEqualTo(2L * round);
         }
 
         await(user.bid(id, await(user.quote(id)).minimumCents(), null));
-        assertThat(later(user).leader()).isEqualTo("mika");
+        assertThat(later(user).bidding().leader()).isEqualTo("mika");
     }
 }

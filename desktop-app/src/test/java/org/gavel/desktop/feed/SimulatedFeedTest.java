@@ -1,6 +1,7 @@
 package org.gavel.desktop.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.List;
 import java.util.Set;
@@ -15,7 +16,6 @@ import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.testing.VirtualTime;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -175,7 +175,7 @@ class SimulatedFeedTest {
     void shouldSendPeopleToASale() {
         settled();
         String saleId = VirtualTime.answer(feed.house().startSale(SaleRequest.of("evening", "An evening", new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "", Steps.USUAL)))).auctionId();
-        VirtualTime.answer(feed.house().say(saleId, SaleWord.lots(List.of(new SaleLot("1", "Lamp", "", 1_000, 0, 0, "", "")))));
+        VirtualTime.answer(feed.house().say(saleId, SaleWord.lots(List.of(aLot("1", "Lamp").start(1_000).build()))));
         VirtualTime.answer(feed.house().say(saleId, SaleWord.begin()));
         await("a bid", view -> VirtualTime.answer(feed.house().sale(saleId)).lot("1").bids() > 0);
     }

@@ -1,6 +1,9 @@
 package org.gavel.desktop.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
+import static org.gavel.protocol.client.AuctionListBuilder.aList;
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
 
 import java.util.List;
 import java.util.stream.IntStream;
@@ -19,12 +22,12 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.VirtualTime;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.AuctionList;
-import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.status.MachineRisk;
 import org.gavel.protocol.monitor.Beliefs;
+import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.wire.FailureCause;
@@ -59,7 +62,7 @@ class ClusterModelTest {
     @Test
     void shouldLeaveNothingUnderWayThatAJumpInTimePassesOver() {
         view();
-        feed.happen(new TraceEvent(1, Statuses.uid(1), "election", "token-sent", 1, Statuses.uid(1), "sent", Statuses.uid(2), 7).with(9, 2, 0, null));
+        feed.happen(TraceEvent.ofMessage(1, Statuses.uid(1), "election", "token-sent", 1, Statuses.uid(1), "sent", Statuses.uid(2), 7, "").with(9, 2, 0, null));
         assertThat(view().elections().scripts()).as("under way").hasSize(1);
         FeedFrame frame = feed.take();
         List<TraceEvent> passed = List.of(SampleElection.afterTheFirst(frame.nowMs() - 5_000, 6, 2));
@@ -109,7 +112,7 @@ class ClusterModelTest {
 
     private void judge(String kind, int subject, int... witnesses) {
         for (int witness : witnesses) {
-            feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(witness), "heartbeat", kind, 0, Statuses.uid(subject), kind));
+            feed.happen(TraceEvent.of(feed.nowMs(), Statuses.uid(witness), "heartbeat", kind, 0, Statuses.uid(subject), kind));
         }
     }
 
@@ -152,7 +155,7 @@ class ClusterModelTest {
     void shouldCallACrashedAuctioneerDeadOnceItsSuccessorServes() {
         feed.say(auctioneer(1, 1));
         feed.pass(100);
-        feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(2), "heartbeat", "dead", 0, Statuses.uid(1), "cedar is dead: its port is unreachable")
+        feed.happen(TraceEvent.of(feed.nowMs(), Statuses.uid(2), "heartbeat", "dead", 0, Statuses.uid(1), "cedar is dead: its port is unreachable")
             .with(new Finding(FailureCause.PORT_UNREACHABLE, true, false)));
         assertThat(node(1).health()).isEqualTo(NodeHealth.SUSPECTED);
         feed.say(auctioneer(2, 2));
@@ -178,7 +181,7 @@ class ClusterModelTest {
     @Test
     void shouldBelieveOneWhoKnowsThatTheProcessHasEnded() {
         feed.pass(100);
-        feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber is dead: its port is unreachable")
+        feed.happen(TraceEvent.of(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber is dead: its port is unreachable")
             .with(new Finding(FailureCause.PORT_UNREACHABLE, true, true)));
         assertThat(node(2).health()).isEqualTo(NodeHealth.DEAD);
         assertThat(node(2).why()).isEqualTo("its process has exited");
@@ -187,7 +190,7 @@ class ClusterModelTest {
     @Test
     void shouldLearnOfAShutdownFromTheMembersIfItMissedTheAnnouncement() {
         feed.pass(100);
-        feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber has shut down")
+        feed.happen(TraceEvent.of(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber has shut down")
             .with(new Finding(FailureCause.SHUTDOWN, true, true)));
         assertThat(Failure.of(node(2).why())).isEqualTo(Failure.SHUT_DOWN);
 
@@ -219,7 +222,7 @@ class ClusterModelTest {
 
     @Test
     void shouldShowAForgottenNodeIfASeekAlsoDeliversAnOutdatedVerdict() {
-        feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber is dead")
+        feed.happen(TraceEvent.of(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber is dead")
             .with(new Finding(FailureCause.HEARTBEATS_MISSED, false, false)));
         feed.pass(100);
         allSpeak();
@@ -229,7 +232,7 @@ class ClusterModelTest {
 
     private void reportNode2(Finding finding) {
         feed.pass(100);
-        feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber is dead").with(finding));
+        feed.happen(TraceEvent.of(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber is dead").with(finding));
         view();
     }
 
@@ -239,7 +242,7 @@ class ClusterModelTest {
         feed.say(started(2, 7, "searching"));
         assertThat(node(2).health()).isEqualTo(NodeHealth.ALIVE);
         feed.pass(50);
-        feed.happen(new TraceEvent(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber is dead: its port is unreachable")
+        feed.happen(TraceEvent.of(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber is dead: its port is unreachable")
             .with(new Finding(FailureCause.PORT_UNREACHABLE, true, true)));
         assertThat(node(2).health()).isNotEqualTo(NodeHealth.DEAD);
     }
@@ -290,8 +293,8 @@ class ClusterModelTest {
             boolean here = i < 3;
             feed.say(ofGroup(here ? 17 : 99, Statuses.of(i, RING, i % 3 == 1 ? "active" : "follower", "lamp-1", logOfEpoch(here ? 1 : 3))));
         }
-        AuctionInfo told = new AuctionInfo("lamp-1", 17, "lamp", "Lamp", "running", null, List.of(), 5_000, "noa", 3, 60_000, null);
-        feed.market(new Market(new AuctionList(List.of(), List.of(told), null), null, feed.nowMs(), ""));
+        AuctionInfo told = anAuction("lamp-1").group(17).itemId("lamp").title("Lamp").priceCents(5_000).leader("noa").bids(3).endsInMs(60_000).build();
+        feed.market(new Market(aList(List.of(), List.of(told)).build(), null, feed.nowMs(), ""));
         ClusterView view = view();
         assertThat(view.nodes()).filteredOn(node -> node.role() == Role.ACTIVE).extracting(NodeView::uid).containsExactlyInAnyOrder(Statuses.uid(1), Statuses.uid(4));
         assertThat(view.groups()).extracting(GroupView::priceCents).containsExactly(5_000L, -1L);
@@ -375,26 +378,26 @@ class ClusterModelTest {
     void shouldCountMembersThatWereOffBeforeTheWindowWasOpened() {
         FakeFeed late = FakeFeed.ringOf(0);
         late.say(Statuses.with(Statuses.member(5, RING), "idle", "", List.of(), true));
-        List<NodeInfo> members = IntStream.range(0, RING).mapToObj(i -> new NodeInfo(Statuses.uid(i).toString(), "n" + i, "", "idle", null, 1, 0, i < 5)).toList();
-        late.market(new Market(null, new ClusterStatus("gavel", "1.2", null, members, List.of(), null, null), late.nowMs(), ""));
+        List<NodeInfo> members = IntStream.range(0, RING).mapToObj(i -> new NodeInfo(Statuses.uid(i).toString(), "n" + i, "", Duty.IDLE, null, 1, 0, i < 5)).toList();
+        late.market(new Market(null, aStatus("gavel").viewId("1.2").nodes(members).build(), late.nowMs(), ""));
         assertThat(model.absorb(late.take()).banners()).extracting(Banner::sentence).containsExactly("1 of 6 nodes is responding. No auction can be started until more are back.");
     }
 
     @Test
     void shouldWarnOfAMachineThatMustNotFailOnceTheRiskLasts() {
         List<MachineRisk> risks = Stream.of("a", "b").map(name -> new MachineRisk(name, List.of(), true, List.of(), "Losing " + name + " stops it.", "Add one.")).toList();
-        feed.market(new Market(null, new ClusterStatus("gavel", "1.2", null, null, null, null, null, null, null, risks), feed.nowMs(), ""));
+        feed.market(new Market(null, aStatus("gavel").viewId("1.2").nodes(null).auctions(null).machineRisks(risks).build(), feed.nowMs(), ""));
         view();
         feed.pass(MachineRiskBanner.LASTING_MS);
         allSpeak();
         assertThat(view().banners()).as("a lab without a sale").isEmpty();
-        List<AuctionInfo> sale = List.of(new AuctionInfo("fair-1", 1, "fair", "Fair", "running", "", List.of(), 0, null, 0, 0, "", null, null, "silent"));
-        feed.market(new Market(null, new ClusterStatus("gavel", "1.2", null, null, sale, null, null, null, null, risks), feed.nowMs(), ""));
+        List<AuctionInfo> sale = List.of(anAuction("fair-1").group(1).itemId("fair").title("Fair").active("").notice("").way(SaleWay.SILENT).build());
+        feed.market(new Market(null, aStatus("gavel").viewId("1.2").nodes(null).auctions(sale).machineRisks(risks).build(), feed.nowMs(), ""));
         assertThat(view().banners()).isEmpty();
         feed.pass(MachineRiskBanner.LASTING_MS);
         allSpeak();
         assertThat(view().banners()).extracting(Banner::sentence).containsExactly("Losing a stops it. Losing b stops it. Add one.");
-        feed.market(new Market(null, new ClusterStatus("gavel", "1.2", null, null, null, null), feed.nowMs(), ""));
+        feed.market(new Market(null, aStatus("gavel").viewId("1.2").nodes(null).auctions(null).build(), feed.nowMs(), ""));
         assertThat(view().banners()).isEmpty();
     }
 
@@ -407,7 +410,7 @@ class ClusterModelTest {
         feed.say(Statuses.with(Statuses.of(4, RING, "follower", "lamp-3", null), "follower", "", List.of(), true));
         feed.say(Statuses.with(Statuses.member(5, RING), "idle", "", List.of(), false));
         assertThat(view().banners()).extracting(Banner::sentence).containsExactly("2 of 6 nodes are responding. No auction can be started until more are back.");
-        feed.market(new Market(new AuctionList(List.of(), List.of(), "read-only: 2 of 6 members here; switch on 2 of amber, birch and cedar", "2 of amber, birch and cedar"), null, feed.nowMs(), ""));
+        feed.market(new Market(aList(List.of(), List.of()).notice("read-only: 2 of 6 members here; switch on 2 of amber, birch and cedar").switchOn("2 of amber, birch and cedar").build(), null, feed.nowMs(), ""));
         assertThat(view().banners()).extracting(Banner::sentence)
             .as("without tables of replicas, nothing is known about the auction's voters").containsExactly("2 of 6 nodes are responding. No auction can be started until more are back.");
     }

@@ -1,6 +1,7 @@
 package org.gavel.desktop.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
 
 import java.util.List;
 import java.util.stream.IntStream;
@@ -9,8 +10,8 @@ import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.banner.Banner;
 import org.gavel.desktop.testing.Statuses;
-import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.monitor.Duty;
 import org.junit.jupiter.api.Test;
 
 class PowerViewTest {
@@ -61,7 +62,7 @@ class PowerViewTest {
         feed.status(Statuses.member(0, RING), START_MS);
         List<NodeInfo> members = IntStream.range(0, RING)
                 .mapToObj(i -> new NodeInfo(
-                        Statuses.uid(i).toString(), Statuses.name(i), "", "idle", null, 1, 0, i == 2 ? true : null))
+                        Statuses.uid(i).toString(), Statuses.name(i), "", Duty.IDLE, null, 1, 0, i == 2 ? true : null))
                 .toList();
         feed.market(ringOf(members));
         ClusterView view = at(0);
@@ -73,6 +74,6 @@ class PowerViewTest {
     }
 
     private static Market ringOf(List<NodeInfo> members) {
-        return new Market(null, new ClusterStatus("gavel", "1.2", null, members, List.of(), null), START_MS, "");
+        return new Market(null, aStatus("gavel").viewId("1.2").nodes(members).build(), START_MS, "");
     }
 }

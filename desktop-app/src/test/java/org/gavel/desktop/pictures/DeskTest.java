@@ -1,6 +1,7 @@
 package org.gavel.desktop.pictures;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.List;
 import java.util.Objects;
@@ -18,7 +19,6 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -51,8 +51,16 @@ class DeskTest {
                 .auctionId();
         for (SaleWord command : List.of(
                 SaleWord.lots(List.of(
-                        new SaleLot("1", "Quilt", "", 40_00, 5_00, 0, "Sewing club", ""),
-                        new SaleLot("2", "Cake", "", 10_00, 1_00, 0, "Bakery", ""))),
+                        aLot("1", "Quilt")
+                                .start(40_00)
+                                .increment(5_00)
+                                .seller("Sewing club")
+                                .build(),
+                        aLot("2", "Cake")
+                                .start(10_00)
+                                .increment(1_00)
+                                .seller("Bakery")
+                                .build())),
                 SaleWord.paddle(4, "Ada"),
                 SaleWord.paddle(5, "Ada"),
                 SaleWord.begin(),

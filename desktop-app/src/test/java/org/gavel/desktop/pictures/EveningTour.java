@@ -1,5 +1,7 @@
 package org.gavel.desktop.pictures;
 
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
+
 import java.util.List;
 import java.util.Locale;
 import org.gavel.desktop.feed.SimulationSize;
@@ -70,7 +72,11 @@ final class EveningTour {
 
     /** Makes the user the high bidder below a reserve, which has the longest status. */
     private void belowReserve(String saleId) {
-        SaleLot lot = new SaleLot("1", "Cake", "", sample.cents(20), 5_00, sample.cents(99), "", "");
+        SaleLot lot = aLot("1", "Cake")
+                .start(sample.cents(20))
+                .increment(5_00)
+                .reserve(sample.cents(99))
+                .build();
         say(saleId, SaleWord.lots(List.of(lot)), SaleWord.begin(), SaleWord.maximum("1", sample.cents(90), 0));
         visitSale("below-reserve", saleId);
     }

@@ -51,7 +51,7 @@ final class EventTour {
     static FakeEvent prepared(Sample sample) {
         FakeEvent event = new FakeEvent();
         event.announce();
-        event.inReach.add(new FoundCluster(new ClusterListing("lab", 6, 3, false, true), "lan"));
+        event.inReach.add(new FoundCluster(new ClusterListing("lab", 6, 3, false, true, null), "lan"));
         event.remembered.add(FakeEvent.known("winter-fair-x3pd", sample.title("Winter fair"), false, "lan"));
         event.change(new EventChange.RenameComputer(new Uid(3), "Stage"));
         event.change(new EventChange.SetField(EventField.WIFI, "Hall Guests"));

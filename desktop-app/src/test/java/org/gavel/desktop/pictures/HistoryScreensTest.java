@@ -1,6 +1,7 @@
 package org.gavel.desktop.pictures;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -174,7 +175,7 @@ class HistoryScreensTest {
         studio.press(Ids.yes("history-undo-question"));
         expect("undone", "#history-table", "struck out");
 
-        assertThat(studio.answer(house.sale(id)).lot("1").paddle()).isEqualTo(5);
+        assertThat(studio.answer(house.sale(id)).lot("1").highBidder().paddle()).isEqualTo(5);
     }
 
     @Test
@@ -232,6 +233,6 @@ class HistoryScreensTest {
     }
 
     private static SaleLot lot(String number, String title) {
-        return new SaleLot(number, title, "", 30_00, 5_00, 0, "", "");
+        return aLot(number, title).start(30_00).increment(5_00).build();
     }
 }

@@ -1,6 +1,7 @@
 package org.gavel.desktop.pictures;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.Map;
 import javafx.scene.control.TextInputControl;
@@ -71,7 +72,8 @@ class LotEditorTest {
         studio.press(Ids.yes(EDITOR));
         awaitClosed();
 
-        assertThat(sale().listed()).containsExactly(lot("1", "Quilt", 12_50, 1_250_00), lot("2", "Vase", 0, 30_00));
+        assertThat(sale().secrets().listed())
+                .containsExactly(lot("1", "Quilt", 12_50, 1_250_00), lot("2", "Vase", 0, 30_00));
     }
 
     private void changeALotThatSomebodyElseHasChanged() {
@@ -147,7 +149,7 @@ class LotEditorTest {
     }
 
     private static SaleLot lot(String number, String title, long startCents, long reserveCents) {
-        return new SaleLot(number, title, "", startCents, 0, reserveCents, "", "");
+        return aLot(number, title).start(startCents).reserve(reserveCents).build();
     }
 
     private SaleInfo sale() {

@@ -1,6 +1,7 @@
 package org.gavel.desktop.pictures;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.List;
 import javafx.scene.control.MenuButton;
@@ -43,7 +44,7 @@ class RoomTest {
         sale = studio.answer(house.startSale(SaleRequest.of("fair", "Fair", terms)))
                 .auctionId();
         say(SaleWord.lots(List.of(
-                new SaleLot("1", "Quilt", "", 40_00, 5_00, 0, "", ""),
+                aLot("1", "Quilt").start(40_00).increment(5_00).build(),
                 SaleLot.atFixedPrice("2", LotTexts.of("Dinner ticket", null), 10_00, 4))));
         studio.open(ScreenId.AUCTIONS);
         studio.press(Ids.Sale.part("clerk"));

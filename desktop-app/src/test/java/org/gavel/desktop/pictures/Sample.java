@@ -1,5 +1,7 @@
 package org.gavel.desktop.pictures;
 
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
+
 import org.gavel.protocol.auction.SaleLot;
 
 /**
@@ -25,6 +27,10 @@ record Sample(String currency, long factor, String surname, String subtitle) {
     }
 
     SaleLot lot(int number, String title, String description, long euros) {
-        return new SaleLot(Integer.toString(number), title(title), description, cents(euros), 5_00, 0, "", "");
+        return aLot(Integer.toString(number), title(title))
+                .description(description)
+                .start(cents(euros))
+                .increment(5_00)
+                .build();
     }
 }

@@ -74,7 +74,8 @@ class ReadmeTourIT {
                 awaitAuction(
                         client,
                         "the rival bids back",
-                        auction -> auction.bids() == 2 && RivalBidder.NAME.equals(auction.leader()));
+                        auction -> auction.bidding().bids() == 2
+                                && RivalBidder.NAME.equals(auction.bidding().leader()));
 
                 await("the auction has an auctioneer", () -> auctioneer(cluster).isPresent());
                 String killed = auctioneer(cluster).orElseThrow();
@@ -90,7 +91,8 @@ class ReadmeTourIT {
                 awaitAuction(
                         client,
                         "the new auctioneer adds the bid to the earlier two",
-                        auction -> auction.bids() >= 3 && auction.priceCents() >= 900_000);
+                        auction -> auction.bidding().bids() >= 3
+                                && auction.bidding().priceCents() >= 900_000);
             }
             assertThat(app.output().substring(maximisedFrom)).doesNotContain("maximised=false");
 

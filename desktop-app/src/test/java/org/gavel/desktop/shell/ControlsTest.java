@@ -1,6 +1,8 @@
 package org.gavel.desktop.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
+import static org.gavel.protocol.client.AuctionListBuilder.aList;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +25,6 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
@@ -113,9 +114,8 @@ class ControlsTest {
         Locale.setDefault(Locale.forLanguageTag(language));
         List<String> words = new ArrayList<>();
         FakeFeed feed = FakeFeed.ringOf(RING);
-        feed.market(new Market(new AuctionList(List.of(), List.of(new AuctionInfo("lamp-1", 2, "lamp", "Lamp", "running", Statuses.uid(1).toString(), List.of(), 12_500, "أحمد", 41, 128_000, null)),
-            null), null, feed.nowMs(), ""));
-        feed.happen(new TraceEvent(1_000, Statuses.uid(1), "election", "elected", 1, Uid.NOBODY, "was elected in 12 ms"));
+        feed.market(new Market(aList(List.of(), List.of(anAuction("lamp-1").group(2).itemId("lamp").title("Lamp").active(Statuses.uid(1).toString()).priceCents(12_500).leader("أحمد").bids(41).endsInMs(128_000).build())).build(), null, feed.nowMs(), ""));
+        feed.happen(TraceEvent.of(1_000, Statuses.uid(1), "election", "elected", 1, Uid.NOBODY, "was elected in 12 ms"));
         try (TestWindow window = TestWindow.open(feed)) {
             TestWindow.await("the auction", () -> !window.window().board().get().isEmpty());
             eachScreen(window, root -> root.lookupAll(".text").stream().filter(Text.class::isInstance).map(text -> ((Text) text).getText()).forEach(words::add));
@@ -142,8 +142,8 @@ class ControlsTest {
         List<String> beyond = new ArrayList<>();
         FakeFeed feed = FakeFeed.ringOf(RING);
         feed.mode(mode);
-        AuctionInfo lamp = new AuctionInfo("lamp-1", 2, "lamp", "Banker's lamp", "running", Statuses.uid(1).toString(), List.of(), 12_500, "tove", 41, 128_000, null);
-        feed.market(new Market(new AuctionList(List.of(new ItemInfo("lamp", "Banker's lamp", null, 4_000, 500, null)), List.of(lamp), null), null, feed.nowMs(), ""));
+        AuctionInfo lamp = anAuction("lamp-1").group(2).itemId("lamp").title("Banker's lamp").active(Statuses.uid(1).toString()).priceCents(12_500).leader("tove").bids(41).endsInMs(128_000).build();
+        feed.market(new Market(aList(List.of(new ItemInfo("lamp", "Banker's lamp", null, 4_000, 500, null, null, null, false)), List.of(lamp)).build(), null, feed.nowMs(), ""));
         try (TestWindow window = TestWindow.open(feed, TestWindow.preferences().withFontPx(18), 1_000, 700)) {
             eachScreen(window, root -> root.lookupAll("*").stream().filter(ControlsTest::isSeen)
                 .filter(node -> node instanceof ButtonBase || node instanceof TextInputControl || isInABar(node))

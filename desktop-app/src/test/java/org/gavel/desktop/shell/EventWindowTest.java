@@ -2,6 +2,7 @@ package org.gavel.desktop.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -168,7 +169,7 @@ class EventWindowTest {
         String doubt = "The cluster is read-only, so what was entered last may be missing.";
         openEvent();
         ClusterStatus status =
-                new ClusterStatus("", "1", null, null, null, null, null, null, null, null, null, null, doubt);
+                aStatus("").viewId("1").nodes(null).auctions(null).doubt(doubt).build();
         event.answerWith(new Market(event.market().list(), status, 1, ""));
 
         for (ScreenId screen : List.of(ScreenId.OVERVIEW, ScreenId.AUCTIONS, ScreenId.GUESTS, ScreenId.CHECKOUT)) {
@@ -245,7 +246,7 @@ class EventWindowTest {
     @Test
     void shouldListARememberedEventOnlyUnderThisComputerAndResumeItWithOneKey() {
         event.announce();
-        event.inReach.add(new FoundCluster(new ClusterListing("lab", 6, 3, false, true), "lan"));
+        event.inReach.add(new FoundCluster(new ClusterListing("lab", 6, 3, false, true, null), "lan"));
         event.remember(false, "lan");
         TestWindow.run(app::startWithChoice);
         awaitText("#start-computer", "Resume");

@@ -1,6 +1,7 @@
 package org.gavel.desktop.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionListBuilder.aList;
 
 import java.util.List;
 import javafx.event.Event;
@@ -22,7 +23,6 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.SimulationDialog;
-import org.gavel.protocol.client.AuctionList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -109,7 +109,7 @@ class MainWindowTest {
         for (int i = 4; i < 6; i++) {
             feed.say(Statuses.with(Statuses.member(i, 6), "idle", "", List.of(), true));
         }
-        feed.market(new Market(new AuctionList(List.of(), List.of(), "read-only: 2 of 6 members reachable"), null, feed.nowMs(), ""));
+        feed.market(new Market(aList(List.of(), List.of()).notice("read-only: 2 of 6 members reachable").build(), null, feed.nowMs(), ""));
         TestWindow.await("a bidder's words", () -> robot.lookup("2 of 6 nodes are responding. No auction can be started until more are back.").tryQuery().isPresent());
         TestWindow.await("more is offered", () -> robot.lookup("#" + ClusterIds.NEWS_DETAILS).match(Node::isVisible).tryQuery().isPresent());
         String details = "read-only: 2 of 6 members reachable";

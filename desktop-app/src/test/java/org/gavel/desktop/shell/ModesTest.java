@@ -148,7 +148,7 @@ class ModesTest {
         ClusterModel model = new ClusterModel();
         for (String word : List.of("", "first", "second", "third")) {
             feed.pass(20_000);
-            feed.happen(word.isEmpty() ? new TraceEvent[0] : new TraceEvent[] {new TraceEvent(1, new Uid(1), "election", "started", 1, Uid.NOBODY, word, new Uid(2), 9)});
+            feed.happen(word.isEmpty() ? new TraceEvent[0] : new TraceEvent[] {TraceEvent.ofMessage(1, new Uid(1), "election", "started", 1, Uid.NOBODY, word, new Uid(2), 9, "")});
             FeedFrame frame = feed.take();
             recorder.record(new Tick(model.absorb(frame), frame.events(), List.of(), frame.reset()));
         }

@@ -1,6 +1,7 @@
 package org.gavel.desktop.shell;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -99,7 +100,8 @@ class RandomUseTest {
         String id = VirtualTime.answer(feed.house().startSale(SaleRequest.of("fair", "Fair", terms)))
                 .auctionId();
         List<SaleLot> lots = Stream.of("1", "2", "3")
-                .map(lot -> new SaleLot(lot, "Cake " + lot, "", 20_00, 5_00, 0, "", ""))
+                .map(lot ->
+                        aLot(lot, "Cake " + lot).start(20_00).increment(5_00).build())
                 .toList();
         for (SaleWord word : List.of(
                 SaleWord.lots(lots),

@@ -73,7 +73,7 @@ class StartScreenTest {
     }
 
     private void answers(String name, boolean secured, String bind) {
-        inReach.add(new FoundCluster(new ClusterListing(name, 6, 3, secured, true), bind));
+        inReach.add(new FoundCluster(new ClusterListing(name, 6, 3, secured, true, null), bind));
     }
 
     private static List<String> texts(TestWindow window, String selector) {

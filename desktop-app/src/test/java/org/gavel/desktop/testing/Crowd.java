@@ -52,6 +52,6 @@ public final class Crowd {
         long number = ++events;
         Uid from = Statuses.uid((int) (number % nodes));
         Uid to = Statuses.uid((int) ((number + 1) % nodes));
-        return new TraceEvent(feed.nowMs(), from, "election", "token-sent", 1, Statuses.uid(0), "sent f000 to " + to.shortForm(), to, number);
+        return TraceEvent.ofMessage(feed.nowMs(), from, "election", "token-sent", 1, Statuses.uid(0), "sent f000 to " + to.shortForm(), to, number, "");
     }
 }

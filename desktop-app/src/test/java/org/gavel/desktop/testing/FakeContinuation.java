@@ -1,5 +1,7 @@
 package org.gavel.desktop.testing;
 
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +16,7 @@ import org.gavel.protocol.client.Quorums;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.Departure;
 import org.gavel.protocol.web.EventProfile;
@@ -24,7 +27,7 @@ public final class FakeContinuation {
     private static final long EPOCH = 3;
     private static final long PAUSED_MS = 60_000;
     private static final NodeInfo NODE =
-            new NodeInfo(Statuses.uid(0).toString(), "birch", "127.0.0.1:40000", "idle", "", 1, 0);
+            new NodeInfo(Statuses.uid(0).toString(), "birch", "127.0.0.1:40000", Duty.IDLE, "", 1, 0, null);
 
     /** The requests to carry a continuation out. */
     public final List<Continuation.Request> confirmed = new CopyOnWriteArrayList<>();
@@ -47,8 +50,13 @@ public final class FakeContinuation {
             return new Census(Optional.empty(), List.of(copy(CopyStatus.State.NO_MEMBER, EPOCH, PAUSED_MS)), List.of());
         }
         Quorums writable = new Quorums(true, false, Map.of(), false, false, null, null);
-        ClusterStatus status = new ClusterStatus(
-                FakeEvent.NAME, "1", NODE.uid(), List.of(NODE), null, null, null, null, null, null, null, writable);
+        ClusterStatus status = aStatus(FakeEvent.NAME)
+                .viewId("1")
+                .inm(NODE.uid())
+                .nodes(List.of(NODE))
+                .auctions(null)
+                .quorums(writable)
+                .build();
         return new Census(
                 Optional.of(status),
                 List.of(copy(CopyStatus.State.CURRENT, EpochGeneration.above(EPOCH, 0), 0)),

@@ -1,6 +1,10 @@
 package org.gavel.desktop.testing;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
+import static org.gavel.protocol.client.AuctionListBuilder.aList;
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
+import static org.gavel.protocol.client.SaleInfoBuilder.aSale;
 
 import java.nio.file.Path;
 import java.time.Instant;
@@ -46,15 +50,14 @@ import org.gavel.node.event.SavedEvent;
 import org.gavel.node.server.recovery.RestorableEvent;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
-import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.Departure;
 import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
@@ -106,7 +109,7 @@ public final class FakeEvent implements EventAccess, FeedSource {
     /** Creates an event of three computers, which this computer does not know yet. */
     public FakeEvent() {
         for (int i = 1; i <= Protection.COMPUTERS_MIN; i++) {
-            change(new EventChange.PutComputer(new Uid(i), Computer.Platform.WINDOWS, List.of()));
+            change(new EventChange.PutComputer(new Uid(i), Computer.Platform.WINDOWS, List.of(), Departure.NONE));
         }
         change(new EventChange.SetField(EventField.CURRENCY, "€"));
     }
@@ -115,13 +118,16 @@ public final class FakeEvent implements EventAccess, FeedSource {
         long usedMs = Instant.parse("2025-12-12T12:00:00Z").toEpochMilli();
         SavedEvent saved =
                 new SavedEvent(name, title, "€", ComputerRole.MEMBER, new Uid(1), EventNetwork.DEFAULT, usedMs, 0);
-        return new KnownEvent(saved, Phrase.parse(WORDS), bind, running, List.of(), List.of());
+        return new KnownEvent(saved, Phrase.parse(WORDS), bind, running, List.of(), List.of(), UnusedLogs.NONE);
     }
 
     /** Connects this computer to these networks while its event runs. */
     public synchronized void connectTo(LocalNetwork... networks) {
         KnownEvent event = remember(true, "lan");
-        remembered.set(0, new KnownEvent(event.saved(), event.passphrase(), "lan", true, List.of(), List.of(networks)));
+        remembered.set(
+                0,
+                new KnownEvent(
+                        event.saved(), event.passphrase(), "lan", true, List.of(), List.of(networks), UnusedLogs.NONE));
     }
 
     /** Sets what this computer's files say about the event. */
@@ -215,20 +221,17 @@ public final class FakeEvent implements EventAccess, FeedSource {
     /** Adds or changes a sale. */
     public synchronized void put(String id, String title, SampleSale sample) {
         SaleInfo from = sample.info();
-        SaleInfo sale = new SaleInfo(
-                id,
-                title,
-                from.way(),
-                from.state(),
-                from.seq(),
-                0,
-                from.front(),
-                0,
-                "€",
-                from.clerks(),
-                from.you(),
-                from.lots(),
-                from.bidders());
+        SaleInfo sale = aSale(id, title)
+                .way(from.way())
+                .phase(from.phase())
+                .seq(from.position().seq())
+                .front(from.position().front())
+                .currency("€")
+                .clerks(from.desk().clerks())
+                .you(from.you())
+                .lots(from.lots())
+                .bidders(from.bidders())
+                .build();
         sales.put(id, sale);
         Optional.ofNullable(listeners.get(id)).ifPresent(listener -> listener.onSale(sale));
         feed.market(market());
@@ -240,23 +243,20 @@ public final class FakeEvent implements EventAccess, FeedSource {
 
     public synchronized Market market() {
         List<AuctionInfo> auctions = new ArrayList<>();
-        sales.forEach((id, sale) -> auctions.add(new AuctionInfo(
-                        id,
-                        auctions.size() + 1L,
-                        id,
-                        sale.title(),
-                        "running",
-                        Statuses.uid(1).toString(),
-                        List.of(),
-                        0,
-                        null,
-                        0,
-                        0,
-                        null)
-                .withWay(sale.way())));
+        sales.forEach((id, sale) -> auctions.add(anAuction(id)
+                .group(auctions.size() + 1L)
+                .itemId(id)
+                .title(sale.title())
+                .active(Statuses.uid(1).toString())
+                .way(sale.way())
+                .build()));
         return new Market(
-                new AuctionList(List.of(), auctions, null),
-                new ClusterStatus(NAME, "1", Statuses.uid(0).toString(), List.of(), auctions, null),
+                aList(List.of(), auctions).build(),
+                aStatus(NAME)
+                        .viewId("1")
+                        .inm(Statuses.uid(0).toString())
+                        .auctions(auctions)
+                        .build(),
                 feed.nowMs(),
                 "");
     }

@@ -35,7 +35,7 @@ public final class FakeLedger {
 
     /** Returns a finished sale with a premium of 10 %. */
     public static SaleResult sale(String id, String currency, SaleResult.Lot... lots) {
-        return new SaleResult(id, id, currency, 100, false, true, List.of(), List.of(lots));
+        return new SaleResult(id, id, currency, 100, false, true, List.of(), List.of(lots), false);
     }
 
     public static SaleResult.Lot sold(String saleId, String lot, int paddle, String name, long cents) {
@@ -103,6 +103,6 @@ public final class FakeLedger {
         TypedAmount typed =
                 new TypedAmount(charge.amount().cents(), charge.amount().currency());
         String currency = ledger().changes().currencyOf(charge.guest(), typed);
-        return new Change.Charge(charge.guest(), charge.title(), new Amount(typed.cents(), currency));
+        return new Change.Charge(charge.guest(), charge.title(), new Amount(typed.cents(), currency), true);
     }
 }

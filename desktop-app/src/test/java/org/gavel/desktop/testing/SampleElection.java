@@ -25,7 +25,7 @@ public final class SampleElection {
         List<TraceEvent> events = new ArrayList<>();
         Uid leader = Statuses.uid(1);
         Uid crashed = Statuses.uid(0);
-        events.add(new TraceEvent(
+        events.add(TraceEvent.of(
                 atMs,
                 leader,
                 "heartbeat",
@@ -66,7 +66,7 @@ public final class SampleElection {
             long message,
             List<Uid> parties,
             long epoch) {
-        return new TraceEvent(atMs, node, protocol, kind, Links.RING_GROUP, subject, kind, peer, message)
+        return TraceEvent.ofMessage(atMs, node, protocol, kind, Links.RING_GROUP, subject, kind, peer, message, "")
                 .with(RING, epoch, 0, parties);
     }
 }

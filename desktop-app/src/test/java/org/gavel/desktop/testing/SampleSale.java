@@ -1,11 +1,19 @@
 package org.gavel.desktop.testing;
 
+import static org.gavel.protocol.client.LotInfoBuilder.aLotInfo;
+import static org.gavel.protocol.client.SaleInfoBuilder.aSale;
+
 import java.util.ArrayList;
 import java.util.List;
+import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.LotTexts;
+import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.wire.Worded;
 
 /** A sale that a test changes lot by lot, and reads in the form that a client reports. */
 public final class SampleSale {
@@ -28,22 +36,10 @@ public final class SampleSale {
     public static SampleSale waiting(String way, int count, String clerk) {
         SampleSale sale = new SampleSale(way, clerk);
         for (int i = 1; i <= count; i++) {
-            sale.lots.add(new LotInfo(
-                    Integer.toString(i),
-                    "Thing " + i,
-                    null,
-                    "waiting",
-                    null,
-                    1_000,
-                    0,
-                    0,
-                    null,
-                    null,
-                    0,
-                    0,
-                    0,
-                    null,
-                    null));
+            sale.lots.add(aLotInfo(Integer.toString(i), LotTexts.of("Thing " + i, null))
+                    .phase(LotPhase.WAITING)
+                    .priceCents(1_000)
+                    .build());
         }
         return sale;
     }
@@ -53,22 +49,17 @@ public final class SampleSale {
         boolean open = newState.equals("open");
         lots.set(
                 number - 1,
-                new LotInfo(
-                        lot.lot(),
-                        lot.title(),
-                        null,
-                        newState,
-                        null,
-                        priceCents,
-                        open ? bids == 0 ? priceCents : priceCents + 100 : 0,
-                        bids,
-                        leader,
-                        leader == null ? null : leader.equals(ME) ? "mika" : "noa",
-                        leader == null ? 0 : leader.equals(ME) ? 501 : 17,
-                        calls,
-                        open && !way.equals("live") ? 60_000 : 0,
-                        null,
-                        null));
+                aLotInfo(lot.lot(), LotTexts.of(lot.title(), null))
+                        .phase(Worded.of(LotPhase.class, newState))
+                        .priceCents(priceCents)
+                        .minimumCents(open ? bids == 0 ? priceCents : priceCents + 100 : 0)
+                        .bids(bids)
+                        .leader(leader)
+                        .leaderName(leader == null ? null : leader.equals(ME) ? "mika" : "noa")
+                        .paddle(leader == null ? 0 : leader.equals(ME) ? 501 : 17)
+                        .calls(calls)
+                        .endsAtMs(open && !way.equals("live") ? 60_000 : 0)
+                        .build());
         seq++;
         return this;
     }
@@ -85,25 +76,14 @@ public final class SampleSale {
         FixedPriceInfo offer = new FixedPriceInfo(cents, null, 0, List.of(), null);
         lots.set(
                 number - 1,
-                new LotInfo(
-                        lot.lot(),
-                        lot.texts(),
-                        lot.state(),
-                        null,
-                        cents,
-                        cents,
-                        0,
-                        null,
-                        null,
-                        0,
-                        0,
-                        lot.endsAtMs(),
-                        null,
-                        0,
-                        cents,
-                        null,
-                        null,
-                        offer));
+                aLotInfo(lot.lot(), lot.texts())
+                        .phase(lot.phase())
+                        .priceCents(cents)
+                        .minimumCents(cents)
+                        .endsAtMs(lot.timing().endsAtMs())
+                        .buyNowCents(cents)
+                        .fixedPrice(offer)
+                        .build());
         return this;
     }
 
@@ -113,7 +93,7 @@ public final class SampleSale {
 
     public SampleSale call(int number, int calls) {
         LotInfo lot = lots.get(number - 1);
-        return put(number, "open", lot.leader(), lot.priceCents(), lot.bids(), calls);
+        return put(number, "open", lot.highBidder().id(), lot.priceCents(), lot.bids(), calls);
     }
 
     /**
@@ -123,7 +103,7 @@ public final class SampleSale {
      */
     public SampleSale end(int number, String newState) {
         LotInfo lot = lots.get(number - 1);
-        return put(number, newState, lot.leader(), lot.priceCents(), lot.bids(), 0);
+        return put(number, newState, lot.highBidder().id(), lot.priceCents(), lot.bids(), 0);
     }
 
     /**
@@ -144,7 +124,16 @@ public final class SampleSale {
     }
 
     public SaleInfo info() {
-        return new SaleInfo(
-                "evening-1", "An evening", way, state, seq, 0, front, 100, "", clerks, ME, List.copyOf(lots), bidders);
+        return aSale("evening-1", "An evening")
+                .way(Worded.of(SaleWay.class, way))
+                .phase(Worded.of(SalePhase.class, state))
+                .seq(seq)
+                .front(front)
+                .premiumPermille(100)
+                .clerks(clerks)
+                .you(ME)
+                .lots(List.copyOf(lots))
+                .bidders(bidders)
+                .build();
     }
 }

@@ -28,7 +28,7 @@ public final class ClerkCommands {
     }
 
     static CompletableFuture<Void> becomeClerk(AuctionHouse house, SaleInfo sale) {
-        return sale.clerks().contains(sale.you())
+        return sale.isClerk()
                 ? CompletableFuture.completedFuture(null)
                 : require(house, sale.saleId(), SaleWord.clerk());
     }

@@ -53,7 +53,7 @@ final class CurrencyChange {
     }
 
     private static void requireNoBids(AuctionInfo auction) {
-        if (auction.bids() > 0) {
+        if (auction.bidding().bids() > 0) {
             throw new RefusedException("'" + auction.title() + "' already has bids, so the currency cannot be changed");
         }
         if (!auction.isReported() && !auction.status().isOver()) {

@@ -127,7 +127,7 @@ public record StandingBids(List<Bid> bids, List<String> unread) {
     }
 
     private static Stream<Role> role(LotInfo lot, String guest) {
-        if (guest.equals(lot.leader())) {
+        if (guest.equals(lot.highBidder().id())) {
             return Stream.of(Role.HIGH_BIDDER);
         }
         boolean second = lot.runnerUp() != null && guest.equals(lot.runnerUp().bidder());

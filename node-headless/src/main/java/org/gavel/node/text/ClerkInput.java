@@ -131,7 +131,8 @@ public final class ClerkInput {
             throw new IllegalArgumentException(notAnOffer(lot, word, afterFirstWord(rest)));
         }
         if (!lot.isOpen()) {
-            throw new IllegalArgumentException("lot " + lot.lot() + " is " + lot.state() + ", so it takes no bids");
+            throw new IllegalArgumentException(
+                    "lot " + lot.lot() + " is " + lot.phase().word() + ", so it takes no bids");
         }
         return bid(lot.lot(), lot.minimumCents(), rest);
     }
@@ -164,10 +165,10 @@ public final class ClerkInput {
             throw new IllegalArgumentException("all lots are open at once, so start with the lot, as in: #"
                     + (lacksOnlyTheSign ? "" : "12 ") + text);
         }
-        if (askingCents < 0 || sale.front() == null) {
+        if (askingCents < 0 || sale.position().front() == null) {
             throw new IllegalArgumentException("no lot is open; N opens the next one");
         }
-        SaleWord bid = bid(sale.front(), askingCents, text);
+        SaleWord bid = bid(sale.position().front(), askingCents, text);
         if (sale.typedLot(firstWord(text)) != null
                 && SEVERAL_NUMBERS.matcher(afterFirstWord(text)).matches()) {
             doubt = "This is a bid of " + money.apply(bid.amountCents()) + " by paddle " + bid.paddle() + " on lot "
@@ -329,7 +330,7 @@ public final class ClerkInput {
     }
 
     private static boolean isSilent(SaleInfo sale) {
-        return sale.saleWay() == SaleWay.SILENT;
+        return sale.way() == SaleWay.SILENT;
     }
 
     /** Returns a command for the whole sale, which has no use for what was typed after it. */
@@ -498,13 +499,13 @@ public final class ClerkInput {
         if (lot.hasFixedPrice()) {
             return lot.priceCents(); // The sale says so if it is sold out.
         }
-        if (lot.buyNowCents() == null) {
+        if (lot.amounts().buyNowCents() == null) {
             throw new IllegalArgumentException("lot " + lot.lot() + " cannot be bought now"
                     + (lot.isOpen()
                             ? "; enter a bid of at least " + money.apply(lot.minimumCents())
-                            : "; it is " + lot.state()));
+                            : "; it is " + lot.phase().word()));
         }
-        return lot.buyNowCents();
+        return lot.amounts().buyNowCents();
     }
 
     SaleWord named(String rest) {

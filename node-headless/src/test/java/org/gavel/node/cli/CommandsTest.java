@@ -1,6 +1,8 @@
 package org.gavel.node.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -24,6 +26,7 @@ import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.Duty;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -98,7 +101,7 @@ class CommandsTest {
     void shouldFindANodeByTheUidThatIsShown() {
         assertThat(program.run("status")).isZero();
         assertThat(program.out).anyMatch(line -> line.contains("amber  00a1"));
-        ClusterStatus status = new ClusterStatus("gavel", "1.1", null, List.of(FakeAuctionHouse.AMBER, FakeAuctionHouse.BIRCH), List.of(), null);
+        ClusterStatus status = aStatus("gavel").viewId("1.1").nodes(List.of(FakeAuctionHouse.AMBER, FakeAuctionHouse.BIRCH)).build();
         assertThat(List.of("00a1", "0x00A1", "00000000000000a1", "AMBER")).allSatisfy(typed -> assertThat(status.resolve(typed)).isEqualTo(FakeAuctionHouse.AMBER));
     }
 
@@ -115,7 +118,7 @@ class CommandsTest {
     /** A new manager lists an auction before its active has reported to it. */
     @Test
     void shouldNotCallAnUnheardPriceNone() {
-        AuctionInfo unheard = new AuctionInfo("lamp-3", 4, "lamp", "Banker's lamp", "running", null, List.of(), 0, null, 0, 0, null);
+        AuctionInfo unheard = anAuction("lamp-3").group(4).itemId("lamp").title("Banker's lamp").build();
         assertThat(Tables.auctions(List.of(unheard), List.of(), Map.of(), org.gavel.protocol.identity.Uid.NOBODY).get(1)).doesNotContain("0.00").doesNotContain("0:00").endsWith("-");
     }
 
@@ -400,8 +403,8 @@ class CommandsTest {
     @Test
     void shouldNotLetAForeignNameMoveTheCursor() {
         assertThat(EventLines.text(event(4, "{\"type\":\"join\",\"name\":\"a\\u001b[2J\"}"))).doesNotContain("\u001b");
-        NodeInfo evil = new NodeInfo("b200000000000000", "a\u001b[2J\u202e", "127.0.0.1:4712", "inm", null, 8, 0);
-        assertThat(String.join("", Tables.status(new ClusterStatus("gavel", "1.3", evil.uid(), List.of(evil), List.of(), "\u009b2J"), List.of(), Uid.NOBODY))).contains("a?[2J").doesNotContain("\u001b")
+        NodeInfo evil = new NodeInfo("b200000000000000", "a\u001b[2J\u202e", "127.0.0.1:4712", Duty.INM, null, 8, 0, null);
+        assertThat(String.join("", Tables.status(aStatus("gavel").viewId("1.3").inm(evil.uid()).nodes(List.of(evil)).notice("\u009b2J").build(), List.of(), Uid.NOBODY))).contains("a?[2J").doesNotContain("\u001b")
             .doesNotContain("\u202e").doesNotContain("\u009b");
     }
 

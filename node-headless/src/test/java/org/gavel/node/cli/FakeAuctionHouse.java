@@ -1,5 +1,9 @@
 package org.gavel.node.cli;
 
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
+import static org.gavel.protocol.client.AuctionListBuilder.aList;
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -11,11 +15,9 @@ import org.gavel.node.client.WrappedHouse;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClientException;
-import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.LeaveResult;
@@ -28,12 +30,13 @@ import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.client.requests.UnknownId;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.monitor.Duty;
 
 /** Answers at once what a test put there, and notes what it was asked. */
 public final class FakeAuctionHouse extends WrappedHouse {
-    static final NodeInfo AMBER = new NodeInfo("00000000000000a1", "amber", "127.0.0.1:4711", "active", "lamp-3", 7, 140);
+    static final NodeInfo AMBER = new NodeInfo("00000000000000a1", "amber", "127.0.0.1:4711", Duty.ACTIVE, "lamp-3", 7, 140, null);
     List<SurvivingReplica> survivors = List.of();
-    static final NodeInfo BIRCH = new NodeInfo("b200000000000000", "birch", "127.0.0.1:4712", "inm", null, 8, 0);
+    static final NodeInfo BIRCH = new NodeInfo("b200000000000000", "birch", "127.0.0.1:4712", Duty.INM, null, 8, 0, null);
     private static final String NO_SALES = "this cluster has only a single auction";
 
     public final List<String> asked = new ArrayList<>();
@@ -57,8 +60,8 @@ public final class FakeAuctionHouse extends WrappedHouse {
         super(new RefusingHouse(NO_SALES));
         on(HouseCall.ReadLedger.class, call -> CompletableFuture.completedFuture(Ledger.EMPTY));
         on(HouseCall.ReadTitle.class, call -> CompletableFuture.completedFuture(Ledger.EMPTY.title()));
-        on(HouseCall.ListItems.class, call -> answer("list", new AuctionList(List.of(new ItemInfo("lamp", "Brass lamp", null, 4_000, 500, null)), auctions, null)));
-        on(HouseCall.ReadStatus.class, call -> answer("status", new ClusterStatus("gavel", "1.3", BIRCH.uid(), List.of(BIRCH, AMBER), auctions, null)));
+        on(HouseCall.ListItems.class, call -> answer("list", aList(List.of(new ItemInfo("lamp", "Brass lamp", null, 4_000, 500, null, null, null, false)), auctions).build()));
+        on(HouseCall.ReadStatus.class, call -> answer("status", aStatus("gavel").viewId("1.3").inm(BIRCH.uid()).nodes(List.of(BIRCH, AMBER)).auctions(auctions).build()));
         on(HouseCall.Start.class, call -> answer("start " + call.request(), new StartResult("lamp-3", 4, "127.0.0.1:4711", AMBER.uid())));
         on(HouseCall.Join.class, call -> answerJoin(call.auctionId(), call.listener()));
         on(HouseCall.Watch.class, call -> answer("watch " + call.auctionId(), null));
@@ -83,7 +86,7 @@ public final class FakeAuctionHouse extends WrappedHouse {
     }
 
     private static AuctionInfo auction() {
-        return new AuctionInfo("lamp-3", 4, "lamp", "Banker's lamp", "running", AMBER.uid(), List.of(BIRCH.uid()), 12_500, "mika", 3, 42_000, "no tolerance: 1 + 1");
+        return anAuction("lamp-3").group(4).itemId("lamp").title("Banker's lamp").active(AMBER.uid()).followers(List.of(BIRCH.uid())).priceCents(12_500).leader("mika").bids(3).endsInMs(42_000).notice("no tolerance: 1 + 1").build();
     }
 
     private CompletableFuture<JoinResult> answerJoin(String auctionId, AuctionListener listener) {

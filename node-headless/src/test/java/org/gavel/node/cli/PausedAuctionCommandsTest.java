@@ -1,10 +1,12 @@
 package org.gavel.node.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ReportedOutcome;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,20 +22,19 @@ class PausedAuctionCommandsTest {
     @BeforeEach
     void switchOff() {
         program.interactive = true;
-        program.house.auctions = List.of(new AuctionInfo(
-                "lamp-3",
-                4,
-                "lamp",
-                "Banker's lamp",
-                "electing",
-                null,
-                List.of(FakeAuctionHouse.BIRCH.uid()),
-                12_500,
-                "mika",
-                3,
-                42_000,
-                SENTENCE,
-                new AuctionInfo.Copies(1, 3, List.of("amber", "coral"), false, null)));
+        program.house.auctions = List.of(anAuction("lamp-3")
+                .group(4)
+                .itemId("lamp")
+                .title("Banker's lamp")
+                .status(AuctionStatus.ELECTING)
+                .followers(List.of(FakeAuctionHouse.BIRCH.uid()))
+                .priceCents(12_500)
+                .leader("mika")
+                .bids(3)
+                .endsInMs(42_000)
+                .notice(SENTENCE)
+                .copies(new AuctionInfo.Copies(1, 3, List.of("amber", "coral"), false, null))
+                .build());
     }
 
     @Test
@@ -89,21 +90,23 @@ class PausedAuctionCommandsTest {
     @Test
     void shouldListTheResultsOfFinishedAuctions() {
         program.house.auctions = List.of(
-                new AuctionInfo(
-                        "lamp-1", 4, "lamp", "Banker's lamp", "finished", null, List.of(), 12_500, "mika", 3, 0, null),
-                new AuctionInfo(
-                        "vase-1",
-                        5,
-                        "vase",
-                        "Blue vase",
-                        "finished",
-                        null,
-                        List.of(),
-                        4_000,
-                        null,
-                        0,
-                        0,
-                        "nobody bid"));
+                anAuction("lamp-1")
+                        .group(4)
+                        .itemId("lamp")
+                        .title("Banker's lamp")
+                        .status(AuctionStatus.FINISHED)
+                        .priceCents(12_500)
+                        .leader("mika")
+                        .bids(3)
+                        .build(),
+                anAuction("vase-1")
+                        .group(5)
+                        .itemId("vase")
+                        .title("Blue vase")
+                        .status(AuctionStatus.FINISHED)
+                        .priceCents(4_000)
+                        .notice("nobody bid")
+                        .build());
         assertThat(program.run("status")).isZero();
         assertThat(program.out)
                 .containsSequence(
@@ -117,20 +120,18 @@ class PausedAuctionCommandsTest {
     @Test
     void shouldAdviseReconnectingAnAuctionThatMayBeTakingBids() {
         AuctionInfo.Copies copies = new AuctionInfo.Copies(1, 3, List.of("amber", "coral"), true, null);
-        program.house.auctions = List.of(new AuctionInfo(
-                "lamp-3",
-                4,
-                "lamp",
-                "Lamp",
-                "paused",
-                null,
-                List.of(),
-                12_500,
-                "mika",
-                3,
-                42_000,
-                "out of reach",
-                copies));
+        program.house.auctions = List.of(anAuction("lamp-3")
+                .group(4)
+                .itemId("lamp")
+                .title("Lamp")
+                .status(AuctionStatus.PAUSED)
+                .priceCents(12_500)
+                .leader("mika")
+                .bids(3)
+                .endsInMs(42_000)
+                .notice("out of reach")
+                .copies(copies)
+                .build());
 
         assertThat(program.run("status")).isZero();
 

@@ -1,10 +1,12 @@
 package org.gavel.node.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
 
 import java.util.List;
 import java.util.Optional;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +30,12 @@ class RecoverCommandTest {
     }
 
     private static AuctionInfo auction(String id, String item) {
-        return new AuctionInfo(id, 4, item, item, "electing", null, List.of(), 0, null, 0, 0, null);
+        return anAuction(id)
+                .group(4)
+                .itemId(item)
+                .title(item)
+                .status(AuctionStatus.ELECTING)
+                .build();
     }
 
     @Test

@@ -1,11 +1,12 @@
 package org.gavel.node.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.SaleResult;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,16 +22,26 @@ class CurrencyChangeTest {
         "finished, 1, 0, already has bids"
     })
     void shouldChangeOnlyIfASingleAuctionIsKnownToHaveNoBids(String state, long bids, long leftMs, String outcome) {
-        var unfinished = new SaleResult("lamp-1", "Lamp", "€", 0, true, false, List.of(), List.of());
-        var lamp = new AuctionInfo("lamp-1", 2, "lamp", "Lamp", state, null, List.of(), 0, null, bids, leftMs, null);
+        var unfinished = new SaleResult("lamp-1", "Lamp", "€", 0, true, false, List.of(), List.of(), false);
+        var lamp = anAuction("lamp-1")
+                .group(2)
+                .itemId("lamp")
+                .title("Lamp")
+                .status(AuctionStatus.of(state))
+                .bids(bids)
+                .endsInMs(leftMs)
+                .build();
         var house = new WrappedHouse(new RefusingHouse("the test does not expect this call"))
                 .on(
                         HouseCall.ReadLedger.class,
                         call -> CompletableFuture.completedFuture(Ledger.of(List.of(unfinished), List.of())))
                 .on(
                         HouseCall.ReadStatus.class,
-                        call -> CompletableFuture.completedFuture(
-                                new ClusterStatus("fair", "", "", List.of(), List.of(lamp), null)));
+                        call -> CompletableFuture.completedFuture(aStatus("fair")
+                                .viewId("")
+                                .inm("")
+                                .auctions(List.of(lamp))
+                                .build()));
 
         assertThat(CurrencyChange.ofSales(house, "€", "CHF")
                         .thenApply(done -> "changed without a refusal")

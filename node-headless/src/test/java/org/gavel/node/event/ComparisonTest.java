@@ -1,6 +1,7 @@
 package org.gavel.node.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,7 +17,6 @@ import org.gavel.node.client.ClerkCommands;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.server.recovery.Difference;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -94,7 +94,8 @@ class ComparisonTest {
             Consumer<SaleWord> say = command -> event.answer(ClerkCommands.require(house, "fair-1", command));
             SaleTerms terms = new SaleTerms(SaleWay.SILENT, 600_000, 0, 0, 0, "€", Steps.USUAL);
             event.answer(house.startSale(SaleRequest.of("fair", "Fair", terms)));
-            say.accept(SaleWord.lots(List.of(new SaleLot("1", "Quilt", "", 30_00, 5_00, 0, "", ""))));
+            say.accept(SaleWord.lots(
+                    List.of(aLot("1", "Quilt").start(30_00).increment(5_00).build())));
             say.accept(SaleWord.paddle(4, "Noa"));
             say.accept(SaleWord.begin());
             EventSnapshot before = event.answer(house.eventSnapshot());

@@ -68,7 +68,7 @@ class EventBackupTest {
 
     /** The clock has a reserve of 50. */
     private static final List<SaleLot> LOTS = List.of(
-            new SaleLot(CLOCK, LotTexts.of("Clock", ""), 10_00, 1_00, 50_00, 0),
+            SaleLot.takingBids(CLOCK, LotTexts.of("Clock", ""), 10_00, 1_00, 50_00, 0),
             SaleLot.atFixedPrice(TICKETS, LotTexts.of("Ticket", ""), TICKET_CENTS, 0));
 
     private SimulatedEvent event;
@@ -132,8 +132,8 @@ class EventBackupTest {
                 clerk,
                 "evening",
                 IntStream.rangeClosed(1, 400)
-                        .mapToObj(
-                                number -> new SaleLot("" + number, LotTexts.of("Lot", "é".repeat(300)), 100, 100, 0, 0))
+                        .mapToObj(number ->
+                                SaleLot.takingBids("" + number, LotTexts.of("Lot", "é".repeat(300)), 100, 100, 0, 0))
                         .toList());
         clerk.record(clerk.ledger().join().changes().name(7, "Ada"), "").join();
         clerk.setContacts(Map.of(7, GuestContact.parse("ada@example.org"))).join();
@@ -180,7 +180,7 @@ class EventBackupTest {
         AuctionHouse rival = laptop.client("Rival");
         accept(rival, sale, SaleWord.bid(CLOCK, 30_00, 0));
         assertThat(rival.sale(sale).join().lot(CLOCK))
-                .extracting(LotInfo::paddle, LotInfo::priceCents, LotInfo::reserveMet)
+                .extracting(lot -> lot.highBidder().paddle(), LotInfo::priceCents, LotInfo::reserveMet)
                 .containsExactly(7, 31_00L, false);
     }
 
@@ -391,7 +391,7 @@ class EventBackupTest {
         AuctionHouse desk = spare.client("Kim");
         AuctionInfo waiting = desk.list().join().auctions().get(0);
         assertThat(waiting.status()).isEqualTo(AuctionStatus.BREAK);
-        assertThat(waiting.endsInMs()).isBetween(110_000L, 120_000L);
+        assertThat(waiting.bidding().endsInMs()).isBetween(110_000L, 120_000L);
         assertThat(desk.bid(auction, 300_00, "").join().reason()).contains("paused");
         accept(desk, auction, SaleWord.resume());
         assertThat(desk.say(auction, SaleWord.resume()).join().accepted()).isFalse();
@@ -400,7 +400,7 @@ class EventBackupTest {
         event.world.run(30_000);
         AuctionInfo ended = desk.status().join().auctions().get(0);
         assertThat(ended.status()).isEqualTo(AuctionStatus.FINISHED);
-        assertThat(ended.leader()).isEqualTo("Kim");
+        assertThat(ended.bidding().leader()).isEqualTo("Kim");
     }
 
     @Test
@@ -517,7 +517,7 @@ class EventBackupTest {
         }
 
         void assertBooks() {
-            assertThat(clerk.sale(sale).join().lot(CLOCK).paddle())
+            assertThat(clerk.sale(sale).join().lot(CLOCK).highBidder().paddle())
                     .isEqualTo(highBid().paddle());
             List<Bill> bills = clerk.ledger().join().bills();
             assertThat(bills).allMatch(bill -> bill.paidCents() == bill.totalCents());

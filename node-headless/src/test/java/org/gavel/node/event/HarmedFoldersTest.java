@@ -103,7 +103,7 @@ class HarmedFoldersTest {
 
     private boolean hasLatestBid() {
         return event.answer(event.client("").status()).auctions().stream()
-                .anyMatch(sale -> sale.bids() == 2 && sale.priceCents() == LATEST_CENTS);
+                .anyMatch(sale -> sale.bidding().bids() == 2 && sale.bidding().priceCents() == LATEST_CENTS);
     }
 
     private boolean hasWholeLedger() {

@@ -195,7 +195,8 @@ class HostedEventTest {
         second.await(ALONE);
         assertThat(takesABid(second)).isTrue();
         event.world.run(5_000);
-        assertThat(second.house.status().join().auctions().get(0).bids()).isEqualTo(2);
+        assertThat(second.house.status().join().auctions().get(0).bidding().bids())
+                .isEqualTo(2);
     }
 
     @Test
@@ -299,7 +300,8 @@ class HostedEventTest {
         assertThat(takesABid(second)).isTrue();
         second.await(ALONE);
         event.world.run(5_000);
-        assertThat(second.house.status().join().auctions().get(0).bids()).isEqualTo(2);
+        assertThat(second.house.status().join().auctions().get(0).bidding().bids())
+                .isEqualTo(2);
     }
 
     @Test
@@ -398,7 +400,8 @@ class HostedEventTest {
         house.startSale(SaleRequest.of("sale", "Live sale", terms)).join();
         event.world.run(5_000);
 
-        assertThat(house.status().join().auctions().get(0).endsInMs()).isGreaterThan(TimeUnit.DAYS.toMillis(29));
+        assertThat(house.status().join().auctions().get(0).bidding().endsInMs())
+                .isGreaterThan(TimeUnit.DAYS.toMillis(29));
     }
 
     private List<String> startSales(Laptop laptop, int count) {

@@ -31,6 +31,7 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.Departure;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventProfile;
 import org.junit.jupiter.api.Test;
@@ -311,9 +312,9 @@ class SavedEventsTest {
         EventFolder folder = save("fair-2345", "Fair");
         Files.createDirectories(folder.nodeData());
         EventProfile without = EventProfile.NONE.with(
-                new EventChange.PutComputer(new Uid(8), Computer.Platform.LINUX, List.of(new Uid(1))));
-        EventProfile with =
-                without.with(new EventChange.PutComputer(new Uid(7), Computer.Platform.LINUX, List.of(new Uid(2))));
+                new EventChange.PutComputer(new Uid(8), Computer.Platform.LINUX, List.of(new Uid(1)), Departure.NONE));
+        EventProfile with = without.with(
+                new EventChange.PutComputer(new Uid(7), Computer.Platform.LINUX, List.of(new Uid(2)), Departure.NONE));
         assertThat(Events.wasRemoved(folder, with)).isFalse();
         assertThat(Events.wasRemoved(folder, without)).isTrue();
 

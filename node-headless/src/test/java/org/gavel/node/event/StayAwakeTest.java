@@ -1,13 +1,13 @@
 package org.gavel.node.event;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import com.sun.jna.Pointer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -40,7 +40,10 @@ class StayAwakeTest {
         String sale = house.startSale(SaleRequest.of("sale", "Live sale", terms))
                 .join()
                 .auctionId();
-        house.say(sale, SaleWord.lots(List.of(new SaleLot("1", "Lamp", "", 10_00, 1_00, 0, "", ""))))
+        house.say(
+                        sale,
+                        SaleWord.lots(List.of(
+                                aLot("1", "Lamp").start(10_00).increment(1_00).build())))
                 .join();
         assertThat(SaleActivity.isSelling(house).join()).isFalse();
 

@@ -246,7 +246,9 @@ class CrowdIT {
                 .max()
                 .orElseThrow();
         return Eventually.USUALLY.sees(
-                "the clerk has the last bid", () -> await(clerk.sale(saleId)), sale -> sale.seq() >= lastSeq);
+                "the clerk has the last bid",
+                () -> await(clerk.sale(saleId)),
+                sale -> sale.position().seq() >= lastSeq);
     }
 
     private SaleInfo endSale() throws Exception {
@@ -269,7 +271,7 @@ class CrowdIT {
         crowd.until("the sale ends", () -> {
             SaleInfo sale = await(clerk.sale(saleId));
             assertThat(sale.lots()).as("lots with time left").noneMatch(lot -> sale.leftMs(lot) > 0);
-            return sale.state().equals("finished");
+            return sale.phase().word().equals("finished");
         });
         assertThat(await(clerk.sale(saleId)).lots())
                 .extracting(LotInfo::bids)
@@ -301,9 +303,15 @@ class CrowdIT {
     private void assertPhonesShow(SaleInfo sale) throws Exception {
         crowd.untilAll(
                 "every phone has the last bid",
-                guest -> guest.screen().isFinished() || guest.screen().seq() >= sale.seq());
+                guest -> guest.screen().isFinished()
+                        || guest.screen().seq() >= sale.position().seq());
         List<List<Object>> expected = sale.lots().stream()
-                .map(lot -> List.<Object>of(lot.title(), lot.state(), lot.priceCents(), lot.bids(), lot.paddle()))
+                .map(lot -> List.<Object>of(
+                        lot.title(),
+                        lot.phase().word(),
+                        lot.priceCents(),
+                        lot.bids(),
+                        lot.highBidder().paddle()))
                 .toList();
         assertThat(expected).hasSize(Crowd.LOTS);
         for (SimulatedGuest guest : crowd.guests()) {
@@ -329,9 +337,10 @@ class CrowdIT {
     private void assertBillsAddUp(SaleInfo result) throws Exception {
         Map<Integer, Map<String, Long>> owed = new HashMap<>();
         for (LotInfo lot : result.lots()) {
-            if (lot.state().equals("sold")) {
+            if (lot.phase().word().equals("sold")) {
                 long cents = lot.priceCents() * (1_000 + Crowd.PREMIUM_PERMILLE) / 1_000;
-                owed.computeIfAbsent(lot.paddle(), paddle -> new HashMap<>()).put(lot.lot(), cents);
+                owed.computeIfAbsent(lot.highBidder().paddle(), paddle -> new HashMap<>())
+                        .put(lot.lot(), cents);
             }
         }
         assertThat(owed).hasSizeGreaterThan(Crowd.GUESTS / 2);

@@ -303,7 +303,8 @@ class EveningAtTheDeskIT {
         // However much time is taken away, the bidders keep half a minute.
         clara.clerk(sale, "shorten all 4h");
         GavelClient clock = cluster.client("clock");
-        Eventually.USUALLY.sees("the sale ends", () -> await(clock.sale(sale)).state(), "finished"::equals);
+        Eventually.USUALLY.sees(
+                "the sale ends", () -> await(clock.sale(sale)).phase().word(), "finished"::equals);
         paper.owes(ANNA, EUR, 220_00);
 
         write("sheets.csv", "1 14 150", "4 14 40");

@@ -1,6 +1,7 @@
 package org.gavel.node.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -79,8 +80,11 @@ final class EventBooks {
 
     void addSales(int count, int lotCount) {
         List<SaleLot> all = MadeUpLots.lots(lotCount, 150).stream()
-                .map(lot ->
-                        new SaleLot(lot.number(), lot.title(), lot.description(), STEP_CENTS, STEP_CENTS, 0, "", "", 0))
+                .map(lot -> aLot(lot.number(), lot.title())
+                        .description(lot.description())
+                        .start(STEP_CENTS)
+                        .increment(STEP_CENTS)
+                        .build())
                 .toList();
         SaleTerms terms = new SaleTerms(SaleWay.SILENT, 7_200_000, 0, 0, 0, "EUR", Steps.USUAL);
         for (int i = 0; i < count; i++) {
@@ -137,7 +141,8 @@ final class EventBooks {
         for (String saleId : sales) {
             say(saleId, SaleWord.closeLots(""));
             Eventually.USUALLY.holds(
-                    "the sale ends", () -> desk.sale(saleId).join().state().equals("finished"));
+                    "the sale ends",
+                    () -> desk.sale(saleId).join().phase().word().equals("finished"));
             desk.sale(saleId).join().lots().forEach(lot -> bids.put(lot.lot(), lot.bids()));
         }
         Map<Integer, Map<String, Long>> expected = new HashMap<>();

@@ -17,7 +17,6 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.DatagramHeader;
-import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -94,9 +93,9 @@ class HostileDatagramsIT {
 
     /** A well-formed datagram of nobody the nodes know: a lookup, unreliable. */
     private static byte[] real(long cluster) {
-        byte[] frame = new MessageCodec().encode(0, new AuctionMessage.Lookup(7, null));
+        byte[] frame = new MessageCodec().encode(0, new AuctionMessage.Lookup(7, null, null));
         byte[] bytes = new byte[DatagramHeader.BYTES + 2 + frame.length];
-        new DatagramHeader(0, cluster, new PeerId(new Uid(77), 1), PeerId.UNKNOWN, 0, 0, 0, 0, 0).write(bytes);
+        new DatagramHeader(0, cluster, new PeerId(new Uid(77), 1), PeerId.UNKNOWN, 0, 0, 0, 0, 0, 0).write(bytes);
         DatagramCodec.putMessage(bytes, DatagramHeader.BYTES, frame);
         DatagramCodec.protect(bytes, bytes.length);
         return bytes;

@@ -1,5 +1,7 @@
 package org.gavel.node.process;
 
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
+
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -31,20 +33,17 @@ final class MadeUpLots {
 
     private SaleLot lot(int number, int meanDescriptionChars) {
         long startCents = random.nextInt(1, 40) * 5_00L;
-        return new SaleLot(
-                Integer.toString(number),
-                text(30),
-                text(meanDescriptionChars) + ".",
-                startCents,
-                0,
-                number % 5 == 3 ? 2 * startCents : 0,
-                Stream.of(0, 1)
+        return aLot(Integer.toString(number), text(30))
+                .description(text(meanDescriptionChars) + ".")
+                .start(startCents)
+                .reserve(number % 5 == 3 ? 2 * startCents : 0)
+                .seller(Stream.of(0, 1)
                         .map(part -> words.get(VOCABULARY - 1 - 2 * (number * 7 % 150) - part))
                         .map(MadeUpLots::capitalised)
                         .reduce((first, last) -> first + " " + last)
-                        .orElseThrow(),
-                "",
-                number % 10 == 0 ? 5 * startCents : 0);
+                        .orElseThrow())
+                .buyNow(number % 10 == 0 ? 5 * startCents : 0)
+                .build();
     }
 
     private String text(int meanChars) {

@@ -3,6 +3,7 @@ package org.gavel.node.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.node.process.ProcessCluster.PATIENCE_MS;
 import static org.gavel.node.process.ProcessCluster.await;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +13,6 @@ import org.gavel.node.client.GavelClient;
 import org.gavel.node.tools.demo.BidLedger;
 import org.gavel.node.tools.demo.Bidder;
 import org.gavel.node.tools.demo.Verdict;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -46,7 +46,8 @@ final class OneLotSale implements AutoCloseable {
         SaleTerms terms = new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "", Steps.USUAL);
         saleId = await(clerk.startSale(SaleRequest.of("evening", "Evening", terms)))
                 .auctionId();
-        command(SaleWord.lots(List.of(new SaleLot(LOT, "Lamp", "", START_CENTS, 1_00, 0, "", ""))));
+        command(SaleWord.lots(
+                List.of(aLot(LOT, "Lamp").start(START_CENTS).increment(1_00).build())));
         command(SaleWord.begin());
         for (String name : List.of("watcher 1", "watcher 2")) {
             cluster.client(name).watch(saleId, new LotWatcher(ledger.watcher(name)));

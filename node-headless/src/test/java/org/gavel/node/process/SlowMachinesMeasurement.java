@@ -96,7 +96,8 @@ class SlowMachinesMeasurement {
     }
 
     private static Set<String> leaders(ClusterStatus status) {
-        return Set.of(status.viewId(), status.inm(), status.auctions().get(0).active());
+        return Set.of(
+                status.viewId(), status.inm(), status.auctions().get(0).nodes().active());
     }
 
     private static void waitUntil(long ns) {

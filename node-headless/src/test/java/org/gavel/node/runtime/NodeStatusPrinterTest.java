@@ -67,10 +67,10 @@ class NodeStatusPrinterTest {
         stands(FOUR, List.of(), 0, "amber", Duty.IDLE, "");
         lines.clear();
         news.onTraceEvent(
-                new TraceEvent(500, dune, "replication", "led", Links.RING_GROUP, amber, "knows that amber serves")
+                TraceEvent.of(500, dune, "replication", "led", Links.RING_GROUP, amber, "knows that amber serves")
                         .with(9, 1, 0, null));
 
-        news.onTraceEvent(new TraceEvent(
+        news.onTraceEvent(TraceEvent.ofMessage(
                 1_000,
                 dune,
                 "heartbeat",
@@ -94,8 +94,9 @@ class NodeStatusPrinterTest {
                 new Succession.Effort(1, 1, false, false),
                 new Succession.Phases(70, 20, 10),
                 40,
-                Succession.Occasion.NONE);
-        news.onTraceEvent(new TraceEvent(1_100, dune, "replication", "serving", Links.RING_GROUP, dune, "serves")
+                Succession.Occasion.NONE,
+                null);
+        news.onTraceEvent(TraceEvent.of(1_100, dune, "replication", "serving", Links.RING_GROUP, dune, "serves")
                 .with(9, 2, 8, null)
                 .with(record, 0));
         assertThat(news.elections(1_200)).as("tokens may still go round").isEmpty();
@@ -108,8 +109,8 @@ class NodeStatusPrinterTest {
     @Test
     void shouldReportTheDatabaseAndAMismatchOnce() {
         Uid self = new Uid(2_000);
-        news.onTraceEvent(new TraceEvent(1, self, "ring", "catalogue-down", Links.RING_GROUP, Uid.NOBODY, "fails: x"));
-        news.onTraceEvent(new TraceEvent(2, self, "ring", "catalogue-up", Links.RING_GROUP, Uid.NOBODY, "is back"));
+        news.onTraceEvent(TraceEvent.of(1, self, "ring", "catalogue-down", Links.RING_GROUP, Uid.NOBODY, "fails: x"));
+        news.onTraceEvent(TraceEvent.of(2, self, "ring", "catalogue-up", Links.RING_GROUP, Uid.NOBODY, "is back"));
 
         assertThat(news.catalogue("")).containsExactly("this node fails: x", "this node is back");
         assertThat(news.catalogue("no --catalogue")).containsExactly("no --catalogue");

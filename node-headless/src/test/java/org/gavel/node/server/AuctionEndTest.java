@@ -214,8 +214,8 @@ class AuctionEndTest {
         assertThat(stage()).isEqualTo(AuctionStage.RUNNING);
         assertThat(end()).isNull();
         AuctionInfo still = cluster.await("status", mika.client.status(), 20_000).auctions().get(0);
-        assertThat(still.state()).isEqualTo("paused");
-        assertThat(still.priceCents()).as("the last committed price").isEqualTo(50_000);
+        assertThat(still.status().word()).isEqualTo("paused");
+        assertThat(still.bidding().priceCents()).as("the last committed price").isEqualTo(50_000);
         cluster.await("release", cluster.bidder("olga").client.release("lamp"), 20_000);
         cluster.await("all are idle", () -> cluster.idle().size() == 5, 60_000);
 

@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.client.AuctionEvent;
-import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.EventKind;
@@ -43,7 +42,7 @@ class ClusterTest {
         assertThat(sequence(mika, auction)).isEqualTo(sequence(tove, auction));
         cluster.await("all nodes are idle again", () -> cluster.idle().size() == 6, 60_000);
         ClusterStatus status = status(seller);
-        assertThat(status.auctions()).extracting(AuctionInfo::priceCents).containsExactly(price + 1_000);
+        assertThat(status.auctions()).extracting(one -> one.bidding().priceCents()).containsExactly(price + 1_000);
         assertThat(cluster.inm().node.ring().state().items().available()).extracting(i -> i.id()).doesNotContain("lamp");
     }
 
@@ -146,8 +145,8 @@ class ClusterTest {
         assertThat(bid(mika, auction, price).accepted()).isTrue();
         cluster.followers(auction.auctionId()).subList(0, 2).forEach(f -> f.host.crash());
 
-        cluster.await("it stands still", () -> status(mika).auctions().get(0).state().equals("paused"), 60_000);
-        assertThat(status(mika).auctions().get(0).priceCents()).isEqualTo(price);
+        cluster.await("it stands still", () -> status(mika).auctions().get(0).status().word().equals("paused"), 60_000);
+        assertThat(status(mika).auctions().get(0).bidding().priceCents()).isEqualTo(price);
         assertThat(cluster.inm().node.ring().state().items().available()).extracting(i -> i.id()).doesNotContain("lamp");
         cluster.await("release", mika.client.release("lamp"), 20_000);
         assertThat(cluster.inm().node.ring().state().items().available()).extracting(i -> i.id()).contains("lamp");

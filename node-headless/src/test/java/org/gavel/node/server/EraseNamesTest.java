@@ -2,6 +2,7 @@ package org.gavel.node.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.List;
 import java.util.Locale;
@@ -66,7 +67,7 @@ class EraseNamesTest {
     }
 
     private static SaleLot lot(String number) {
-        return new SaleLot(number, "Lot " + number, "", 1_00, 0, 0, "The bakery", "");
+        return aLot(number, "Lot " + number).start(1_00).seller("The bakery").build();
     }
 
     private void finish(String sale) {

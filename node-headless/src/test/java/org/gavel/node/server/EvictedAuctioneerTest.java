@@ -27,7 +27,7 @@ class EvictedAuctioneerTest {
                 .auctions()
                 .get(0);
 
-        assertThat(auction.active()).isNull();
+        assertThat(auction.nodes().active()).isNull();
         assertThat(auction.standsStill()).isTrue();
     }
 }

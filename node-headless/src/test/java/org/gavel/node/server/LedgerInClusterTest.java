@@ -1,6 +1,7 @@
 package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -49,7 +50,7 @@ class LedgerInClusterTest {
         String sale =
                 await(clara.client.startSale(SaleRequest.of(name, name, terms))).auctionId();
         List<SaleLot> lots = IntStream.rangeClosed(1, 2)
-                .mapToObj(i -> new SaleLot(Integer.toString(i), "Lot " + i, "", 1_00, 0, 0, "", ""))
+                .mapToObj(i -> aLot(Integer.toString(i), "Lot " + i).start(1_00).build())
                 .toList();
         say(clara, sale, SaleWord.lots(lots));
         say(clara, sale, SaleWord.begin());
@@ -241,7 +242,7 @@ class LedgerInClusterTest {
         assertThat(read.join().gaps()).singleElement().asString().startsWith("'evening' cannot be reached");
 
         await(clara.client.recover(await(clara.client.survivingReplicas()).get(0)));
-        say(clara, EVENING, SaleWord.lots(List.of(new SaleLot("1", "Lamp", "", 1_00, 0, 0, "", ""))));
+        say(clara, EVENING, SaleWord.lots(List.of(aLot("1", "Lamp").start(1_00).build())));
         assertThat(read(dora).gaps()).isEmpty();
     }
 

@@ -1,13 +1,13 @@
 package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -45,7 +45,7 @@ class LostDisksTest {
         SaleTerms terms = new SaleTerms(SaleWay.LIVE, 60_000, 1_000, 5_000, 0, "", Steps.USUAL);
         await(clara.client.startSale(SaleRequest.of("evening", "Evening", terms)));
         say(SaleWord.lots(Stream.of("1", "2", "3")
-                .map(lot -> new SaleLot(lot, "Lot " + lot, "", 1_00, 0, 0, "", ""))
+                .map(lot -> aLot(lot, "Lot " + lot).start(1_00).build())
                 .toList()));
         say(SaleWord.begin());
         say(SaleWord.bid("1", 50_00, 13));

@@ -1,6 +1,7 @@
 package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import com.google.gson.Gson;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import org.gavel.node.client.prompts.ClerkQuestion;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.PlacedBid;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -63,7 +63,13 @@ class MaximumBidsInClusterTest {
         SaleTerms terms = new SaleTerms(SaleWay.SILENT, 60_000, 0, 5_000, 0, "", Steps.USUAL);
         auctionId = await(clara.client.startSale(SaleRequest.of("evening", "Evening", terms)))
                 .auctionId();
-        send(clara, SaleWord.lots(List.of(new SaleLot(lot, "Lamp", "", 5_00, 1_00, 0, "", "", 80_00))));
+        send(
+                clara,
+                SaleWord.lots(List.of(aLot(lot, "Lamp")
+                        .start(5_00)
+                        .increment(1_00)
+                        .buyNow(80_00)
+                        .build())));
         send(clara, SaleWord.begin());
     }
 
@@ -220,11 +226,13 @@ class MaximumBidsInClusterTest {
     void shouldListTheBuyNowPriceWhileItIsOffered() {
         begin("", 1);
         cluster.run(2_000);
-        assertThat(await(anna.client.list()).auctions().get(0).buyNowCents()).isEqualTo(80_00);
+        assertThat(await(anna.client.list()).auctions().get(0).bidding().buyNowCents())
+                .isEqualTo(80_00);
 
         await(maximum(anna, 9_00));
         cluster.run(2_000);
-        assertThat(await(anna.client.list()).auctions().get(0).buyNowCents()).isNull();
+        assertThat(await(anna.client.list()).auctions().get(0).bidding().buyNowCents())
+                .isNull();
     }
 
     @Test

@@ -2,6 +2,7 @@ package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +11,6 @@ import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -168,7 +168,9 @@ class OperatorTest {
         SaleTerms terms = new SaleTerms(SaleWay.SILENT, 600_000, 0, 0, 0, "", Steps.USUAL);
         String saleId = answer(organiser.client().startSale(new SaleRequest("fair", "Fair", terms, 3_600_000, "")))
                 .auctionId();
-        answer(organiser.client().say(saleId, SaleWord.lots(List.of(new SaleLot("1", "Jam", "", 2_00, 0, 0, "", "")))));
+        answer(organiser
+                .client()
+                .say(saleId, SaleWord.lots(List.of(aLot("1", "Jam").start(2_00).build()))));
         return saleId;
     }
 

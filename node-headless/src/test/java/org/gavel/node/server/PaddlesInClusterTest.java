@@ -1,6 +1,7 @@
 package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +11,6 @@ import java.util.function.Supplier;
 import org.gavel.node.web.view.LiveModel;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.auction.HistoryLine;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -54,7 +54,8 @@ class PaddlesInClusterTest {
     }
 
     private void listLotOf(String seller) {
-        evening.say(SaleWord.lots(List.of(new SaleLot("2", "Jam", "", 1_00, 0, 0, seller, ""))));
+        evening.say(SaleWord.lots(
+                List.of(aLot("2", "Jam").start(1_00).seller(seller).build())));
     }
 
     private long bidsOnRecord() {
@@ -125,7 +126,9 @@ class PaddlesInClusterTest {
                 .auctionId();
         evening.say(SaleWord.closeDesk());
 
-        evening.await(other.say(sale, SaleWord.lots(List.of(new SaleLot("1", "Jam", "", 1_00, 0, 0, "501", "")))));
+        evening.await(other.say(
+                sale,
+                SaleWord.lots(List.of(aLot("1", "Jam").start(1_00).seller("501").build()))));
         assertThat(cluster.refusal(cluster.bidder("stranger").client.say(sale, SaleWord.bid("1", 1_00, 502))))
                 .contains("the desk is closed", "nothing was entered");
 

@@ -63,16 +63,16 @@ class PausedAuctionTest {
         AuctionInfo lamp = lamp();
 
         assertThat(status().notice()).isNull();
-        assertThat(lamp.state()).isEqualTo("paused");
+        assertThat(lamp.status().word()).isEqualTo("paused");
         assertThat(lamp.notice())
                 .startsWith(OUT_OF_REACH + "1 of 3 replicas reachable; ")
                 .contains(namesOf(off))
                 .endsWith(" are missing");
-        assertThat(lamp.copies().missing()).containsExactlyInAnyOrderElementsOf(namesOf(off));
-        assertThat(lamp.priceCents()).isEqualTo(50_000);
-        assertThat(lamp.endsInMs())
+        assertThat(lamp.nodes().copies().missing()).containsExactlyInAnyOrderElementsOf(namesOf(off));
+        assertThat(lamp.bidding().priceCents()).isEqualTo(50_000);
+        assertThat(lamp.bidding().endsInMs())
                 .as("its clock is stopped")
-                .isEqualTo(before.endsInMs())
+                .isEqualTo(before.bidding().endsInMs())
                 .isPositive();
         assertThat(mika.notices)
                 .last()
@@ -109,11 +109,11 @@ class PausedAuctionTest {
         assertThat(lamp().notice())
                 .startsWith(OUT_OF_REACH + "1 of 3 replicas reachable; ")
                 .contains(namesOf(copies.subList(1, 3)));
-        assertThat(lamp().leader())
+        assertThat(lamp().bidding().leader())
                 .as("the replica does not know that the bid is committed")
                 .isNull();
         assertThat(lamp().unconfirmedSentence("")).isEqualTo("1 bid is stored but not confirmed: 500.00 by mika.");
-        assertThat(lamp().endsInMs()).isBetween(1L, 600_000L);
+        assertThat(lamp().bidding().endsInMs()).isBetween(1L, 600_000L);
         assertThat(mika.notices)
                 .last()
                 .asString()
@@ -132,12 +132,12 @@ class PausedAuctionTest {
         assertThat(lamp().notice())
                 .startsWith(OUT_OF_REACH + "none of 4 replicas reachable; ")
                 .endsWith(" are missing");
-        assertThat(lamp().copies().total()).isEqualTo(3);
+        assertThat(lamp().nodes().copies().total()).isEqualTo(3);
         assertThat(status().quorums().group(LAMP).advice())
                 .as("the ring does not know which of them vote by now")
-                .contains(lamp().copies().missing())
+                .contains(lamp().nodes().copies().missing())
                 .doesNotContain(" of ");
-        assertThat(lamp().state()).isEqualTo("electing");
+        assertThat(lamp().status().word()).isEqualTo("electing");
         assertThat(lamp().isReported()).as("no reachable node knows its price").isFalse();
     }
 
@@ -185,11 +185,11 @@ class PausedAuctionTest {
         cluster.run(12_000);
 
         assertThat(status().notice()).startsWith("read-only: " + (idleToo ? 3 : 2) + " of 7 members reachable");
-        assertThat(lamp().state()).isEqualTo("running");
-        assertThat(lamp().active())
+        assertThat(lamp().status().word()).isEqualTo("running");
+        assertThat(lamp().nodes().active())
                 .isEqualTo(cluster.active(LAMP).node.self().uid().toString());
-        assertThat(lamp().priceCents()).isEqualTo(60_000);
-        assertThat(lamp().endsInMs()).isBetween(1L, 600_000L);
+        assertThat(lamp().bidding().priceCents()).isEqualTo(60_000);
+        assertThat(lamp().bidding().endsInMs()).isBetween(1L, 600_000L);
     }
 
     @Test
@@ -202,9 +202,9 @@ class PausedAuctionTest {
         cluster.restartWithDisk(back.get(0));
 
         assertThat(List.of(evening, lamp())).allSatisfy(lamp -> {
-            assertThat(lamp.state()).isEqualTo("finished");
-            assertThat(lamp.leader()).isEqualTo("mika");
-            assertThat(lamp.priceCents()).isEqualTo(60_000);
+            assertThat(lamp.status().word()).isEqualTo("finished");
+            assertThat(lamp.bidding().leader()).isEqualTo("mika");
+            assertThat(lamp.bidding().priceCents()).isEqualTo(60_000);
         });
     }
 
@@ -245,7 +245,7 @@ class PausedAuctionTest {
                 () -> cluster.inm() != null
                         && cluster.inm().node.auctionManager().reports().newest(LAMP) != null,
                 20_000);
-        assertThat(lamp().state()).isEqualTo("running");
+        assertThat(lamp().status().word()).isEqualTo("running");
         assertThat(lamp().standsStill()).isFalse();
     }
 

@@ -449,9 +449,9 @@ class PowerCutTest {
         ClusterStatus status =
                 cluster.await("its status", cluster.bidder("clerk").client.status(), 20_000);
         assertThat(status.auctions()).singleElement().satisfies(lamp -> {
-            assertThat(lamp.state()).isEqualTo("finished");
-            assertThat(lamp.leader()).isEqualTo("mika");
-            assertThat(lamp.priceCents()).isEqualTo(50_000);
+            assertThat(lamp.status().word()).isEqualTo("finished");
+            assertThat(lamp.bidding().leader()).isEqualTo("mika");
+            assertThat(lamp.bidding().priceCents()).isEqualTo(50_000);
         });
     }
 }

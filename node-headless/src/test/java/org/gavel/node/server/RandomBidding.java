@@ -1,6 +1,7 @@
 package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -92,16 +93,12 @@ final class RandomBidding {
     }
 
     private SaleLot anyTerms(String number) {
-        return new SaleLot(
-                number,
-                "Lot",
-                "",
-                evening.anyOf(List.of(10_00L, 10_00L, 40_00L)),
-                evening.anyOf(List.of(5_00L, 5_00L, 2_00L)),
-                evening.anyOf(List.of(0L, 0L, 50_00L, 80_00L, 300_00L)),
-                "",
-                "",
-                evening.onceIn(4) ? BUY_NOW_CENTS : 0);
+        return aLot(number, "Lot")
+                .start(evening.anyOf(List.of(10_00L, 10_00L, 40_00L)))
+                .increment(evening.anyOf(List.of(5_00L, 5_00L, 2_00L)))
+                .reserve(evening.anyOf(List.of(0L, 0L, 50_00L, 80_00L, 300_00L)))
+                .buyNow(evening.onceIn(4) ? BUY_NOW_CENTS : 0)
+                .build();
     }
 
     boolean isOver() {

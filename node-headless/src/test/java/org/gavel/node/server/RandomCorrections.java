@@ -119,8 +119,8 @@ final class RandomCorrections {
 
     /** Sells a passed lot to its high bidder after all, who may then back out. */
     private void sellToTheHighBidder(ResultRow row) {
-        if (row.hammer() == null && lotOf(row).paddle() > 0) {
-            byHand(row, lotOf(row).paddle(), lotOf(row).priceCents());
+        if (row.hammer() == null && lotOf(row).highBidder().paddle() > 0) {
+            byHand(row, lotOf(row).highBidder().paddle(), lotOf(row).priceCents());
             offerToTheRunnerUp(present(row));
         }
     }
@@ -216,7 +216,10 @@ final class RandomCorrections {
     }
 
     private ClosingTerms termsOf(ResultRow row) {
-        return evening.await(evening.house.sale(row.saleId())).closingTerms().get(row.lot());
+        return evening.await(evening.house.sale(row.saleId()))
+                .secrets()
+                .closingTerms()
+                .get(row.lot());
     }
 
     private WinnersClaim claimOn(ResultRow row) {

@@ -28,6 +28,7 @@ import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.Departure;
 import org.gavel.protocol.web.EventChange;
 
 /** The cluster, the people and the dice that {@link RandomBidding} and {@link RandomDesk} share in one seeded run. */
@@ -59,7 +60,8 @@ final class RandomEvening {
         evening = new WebEvening(cluster);
         house = new ConfinedClient(evening.clerk.host, evening.clerk.client, "closed");
         List<Uid> node = List.of(cluster.nodes.get(0).uid());
-        await(house.changeEvent(new EventChange.PutComputer(new Uid(1), Computer.Platform.LINUX, node)));
+        await(house.changeEvent(
+                new EventChange.PutComputer(new Uid(1), Computer.Platform.LINUX, node, Departure.NONE)));
         web = evening.webNode();
     }
 

@@ -2,6 +2,7 @@ package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +53,9 @@ class SaleOfManyLotsTest {
         send(
                 clara,
                 SaleWord.lots(IntStream.rangeClosed(1, lots)
-                        .mapToObj(i -> new SaleLot(Integer.toString(i), "Lot " + i, "", 1_00, 0, 0, "", ""))
+                        .mapToObj(i -> aLot(Integer.toString(i), "Lot " + i)
+                                .start(1_00)
+                                .build())
                         .toList()));
         send(clara, SaleWord.begin());
     }
@@ -78,7 +81,10 @@ class SaleOfManyLotsTest {
         BidResult listed = send(
                 clara,
                 SaleWord.lots(IntStream.rangeClosed(1, 999)
-                        .mapToObj(i -> new SaleLot(Integer.toString(i), "Lot " + i, words, 1_00, 0, 0, "", ""))
+                        .mapToObj(i -> aLot(Integer.toString(i), "Lot " + i)
+                                .description(words)
+                                .start(1_00)
+                                .build())
                         .toList()));
         assertThat(listed.accepted()).as(listed.reason()).isTrue();
         cluster.await("all bidders have it", () -> last().lots().size() == 999, 1_000);
@@ -98,7 +104,7 @@ class SaleOfManyLotsTest {
         assertThat(send(clara, SaleWord.sold("")).accepted()).isTrue();
         assertThat(send(clara, SaleWord.next("")).outcome().lot()).isEqualTo("2");
         cluster.run(1_000);
-        assertThat(last().lot("1").leaderName()).isEqualTo("mika");
+        assertThat(last().lot("1").highBidder().name()).isEqualTo("mika");
         assertThat(last().inFront().lot()).isEqualTo("2");
         assertThat(last())
                 .usingRecursiveComparison()
@@ -118,12 +124,14 @@ class SaleOfManyLotsTest {
 
             assertThat(after.lots()).isSameAs(before.lots());
             assertThat(after.bidders()).isSameAs(before.bidders());
-            assertThat(after.timeMs() - before.timeMs())
+            assertThat(after.position().timeMs() - before.position().timeMs())
                     .isCloseTo(after.phase() == SalePhase.PAUSED ? 0 : 2_000, within(100L));
             assertThat(after)
                     .usingRecursiveComparison()
                     .ignoringFields("timeMs", "you", "listed", "closingTerms")
-                    .isEqualTo(await(cluster.bidder("late" + after.seq()).client.sale(EVENING)));
+                    .isEqualTo(await(cluster.bidder("late" + after.position().seq())
+                            .client
+                            .sale(EVENING)));
         }
     }
 
@@ -178,15 +186,23 @@ class SaleOfManyLotsTest {
         cluster.await("the auction resumes by itself", () -> cluster.active(EVENING) != null, 30_000);
         cluster.run(10_000);
         assertThat(last().lots()).as("no lot closed during the power cut").allMatch(lot -> lot.isOpen());
-        cluster.await("the sale is over", () -> last().state().equals("finished"), 200_000);
+        cluster.await("the sale is over", () -> last().phase().word().equals("finished"), 200_000);
         assertThat(last().lots().stream().filter(lot -> lot.isSold())).hasSize(8);
         cluster.run(60_000);
         SaleInfo later = await(cluster.bidder("late").client.sale(EVENING));
         assertThat(later.lots())
                 .as("the ring reports a finished sale")
-                .extracting(lot -> lot.lot() + lot.state() + lot.leaderName() + lot.paddle() + lot.priceCents())
+                .extracting(lot -> lot.lot()
+                        + lot.phase().word()
+                        + lot.highBidder().name()
+                        + lot.highBidder().paddle()
+                        + lot.priceCents())
                 .isEqualTo(last().lots().stream()
-                        .map(lot -> lot.lot() + lot.state() + lot.leaderName() + lot.paddle() + lot.priceCents())
+                        .map(lot -> lot.lot()
+                                + lot.phase().word()
+                                + lot.highBidder().name()
+                                + lot.highBidder().paddle()
+                                + lot.priceCents())
                         .toList());
     }
 
@@ -196,14 +212,16 @@ class SaleOfManyLotsTest {
         assertThat(send(mika, SaleWord.bid("2", 5_00, 0)).accepted()).isTrue();
         List<SimulatedCluster.Running> two = cluster.copies(EVENING).subList(0, 2);
         cluster.nodes.stream().filter(n -> !two.contains(n)).forEach(n -> n.host.powerOff());
-        cluster.await("the sale is over", () -> last().state().equals("finished"), 200_000);
+        cluster.await("the sale is over", () -> last().phase().word().equals("finished"), 200_000);
         cluster.run(1_000);
         two.get(1).host.powerOff();
         cluster.losePower(two.subList(0, 1), 3_600_000);
 
         Bidder late = cluster.bidder("late");
-        assertThat(await(late.client.status()).auctions().get(0).state()).isEqualTo("finished");
-        assertThat(await(late.client.sale(EVENING)).lot("2").leaderName()).isEqualTo("mika");
+        assertThat(await(late.client.status()).auctions().get(0).status().word())
+                .isEqualTo("finished");
+        assertThat(await(late.client.sale(EVENING)).lot("2").highBidder().name())
+                .isEqualTo("mika");
     }
 
     /**
@@ -215,7 +233,10 @@ class SaleOfManyLotsTest {
         begin(SaleWay.LIVE, 1);
         cluster.net.faults(Faults.NONE.withFalseHints(10));
         List<SaleLot> list = IntStream.rangeClosed(1, 200)
-                .mapToObj(i -> new SaleLot(Integer.toString(i), "Lot " + i, "words ".repeat(300), 1_00, 0, 0, "", ""))
+                .mapToObj(i -> aLot(Integer.toString(i), "Lot " + i)
+                        .description("words ".repeat(300))
+                        .start(1_00)
+                        .build())
                 .toList();
         assertThat(send(clara, SaleWord.lots(list)).accepted()).isTrue();
     }

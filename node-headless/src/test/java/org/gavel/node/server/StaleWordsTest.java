@@ -68,7 +68,7 @@ class StaleWordsTest {
         long number = cluster.auction(LAMP).assignment().group();
         asked.host.execute(() -> asked.node.auctions().closeAll("a test says so"));
         cluster.alive().stream().filter(n -> n != asked).forEach(n -> cluster.net.cut(asked.host, n.host));
-        asks.host.execute(() -> asks.node.linkLayer().sendUnreliable(asked.node.self(), number, new Message.Heartbeat(new ViewId(number, 1, 0), 1, 0, 0, 0, List.of())));
+        asks.host.execute(() -> asks.node.linkLayer().sendUnreliable(asked.node.self(), number, new Message.Heartbeat(new ViewId(number, 1, 0), 1, 0, 0, 0, List.of(), false)));
         cluster.run(100);
         assertThat(cluster.group(asks, LAMP).livingMembers()).contains(asked.node.self());
         cluster.net.mend(asked.host, asks.host);

@@ -52,8 +52,8 @@ class StrayMessagesTest {
     @Test
     void shouldDropWhatAStrangerSaysToTheInm() {
         Running inm = cluster.inm();
-        forge(inm, new AuctionMessage.Finished(LAMP, soldTo("forger")));
-        forge(inm, new AuctionMessage.ActiveReport(LAMP, 99, forger, List.of(forger.uid()), 1, forger.uid(), "forger", 1, 0, "over", List.of()));
+        forge(inm, new AuctionMessage.Finished(LAMP, soldTo("forger"), ""));
+        forge(inm, new AuctionMessage.ActiveReport(LAMP, 99, forger, List.of(forger.uid()), 1, forger.uid(), "forger", 1, 0, "over", List.of(), "", List.of()));
         forge(inm, new AuctionMessage.NeedMember(LAMP, 99, List.of(), before.group().members().stream().map(NodeRef::uid).toList()));
         forge(inm, new AuctionMessage.AssignReply(LAMP, true, "", 7));
 
@@ -83,7 +83,7 @@ class StrayMessagesTest {
         Running inm = cluster.inm();
         NodeRef follower = cluster.followers(LAMP).get(0).node.self();
         inm.host.execute(() -> {
-            inm.node.auctionManager().settlement().onFinished(follower, new AuctionMessage.Finished(LAMP, soldTo("follower")));
+            inm.node.auctionManager().settlement().onFinished(follower, new AuctionMessage.Finished(LAMP, soldTo("follower"), ""));
             inm.node.auctionManager().onActiveReport(follower, report(follower, before.group().epoch()));
             inm.node.auctionManager().onNeedMember(follower, new AuctionMessage.NeedMember(LAMP, before.group().epoch(), List.of(follower.uid()), List.of()));
         });
@@ -104,7 +104,7 @@ class StrayMessagesTest {
         long strays = inm.node.auctionManager().strays().count();
         inm.host.execute(() -> {
             inm.node.auctionManager().onActiveReport(old.node.self(), report(old.node.self(), before.group().epoch()));
-            inm.node.auctionManager().settlement().onFinished(old.node.self(), new AuctionMessage.Finished(LAMP, soldTo("old")));
+            inm.node.auctionManager().settlement().onFinished(old.node.self(), new AuctionMessage.Finished(LAMP, soldTo("old"), ""));
             inm.node.auctionManager().onNeedMember(old.node.self(), new AuctionMessage.NeedMember(LAMP, before.group().epoch(), List.of(old.uid()), List.of()));
         });
         cluster.run(1_000);
@@ -150,12 +150,12 @@ class StrayMessagesTest {
         idle.host.crash();
         Running restarted = cluster.restart(idle);
         cluster.settle();
-        forgeToTheNode(restarted, new Message.Fault(1, former, "kill", 0));
+        forgeToTheNode(restarted, new Message.Fault(1, former, "kill", 0, List.of(), 0, 0));
         cluster.run(5_000);
 
         assertThat(restarted.host.isAlive()).as("the newer start").isTrue();
 
-        forgeToTheNode(restarted, new Message.Fault(2, restarted.node.self().peer(), "kill", 0));
+        forgeToTheNode(restarted, new Message.Fault(2, restarted.node.self().peer(), "kill", 0, List.of(), 0, 0));
         cluster.await("the very start that is named obeys", () -> !restarted.host.isAlive(), 5_000);
     }
 
@@ -182,6 +182,6 @@ class StrayMessagesTest {
     }
 
     private static AuctionMessage.ActiveReport report(NodeRef active, long epoch) {
-        return new AuctionMessage.ActiveReport(LAMP, epoch, active, List.of(active.uid()), 1, active.uid(), active.name(), 1, 0, "over", List.of());
+        return new AuctionMessage.ActiveReport(LAMP, epoch, active, List.of(active.uid()), 1, active.uid(), active.name(), 1, 0, "over", List.of(), "", List.of());
     }
 }

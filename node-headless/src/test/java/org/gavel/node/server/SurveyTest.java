@@ -51,7 +51,8 @@ class SurveyTest {
         host.execute(host::survey);
         cluster.run(100);
 
-        assertThat(host.surveyed()).containsExactly(new ClusterListing(SimulatedCluster.NAME, 5, 4, secured, true));
+        assertThat(host.surveyed())
+                .containsExactly(new ClusterListing(SimulatedCluster.NAME, 5, 4, secured, true, null));
     }
 
     @Test
@@ -116,7 +117,7 @@ class SurveyTest {
 
     @Test
     void shouldIgnoreAnAnswerWhoseNameWouldControlATerminal() {
-        byte[] answer = SurveyCodec.answer(1, new ClusterListing("lab\u001b[2J", 1, 1, false, true));
+        byte[] answer = SurveyCodec.answer(1, new ClusterListing("lab\u001b[2J", 1, 1, false, true, null));
 
         assertThat(SurveyCodec.listing(answer, answer.length)).isEmpty();
     }

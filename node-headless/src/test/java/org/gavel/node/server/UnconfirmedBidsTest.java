@@ -46,7 +46,10 @@ class UnconfirmedBidsTest {
         }
 
         static Shown of(AuctionInfo info) {
-            return new Shown(info.priceCents(), Objects.requireNonNullElse(info.leader(), ""), info.bids());
+            return new Shown(
+                    info.bidding().priceCents(),
+                    Objects.requireNonNullElse(info.bidding().leader(), ""),
+                    info.bidding().bids());
         }
     }
 
@@ -80,7 +83,7 @@ class UnconfirmedBidsTest {
         bidWithoutFollowers(BidKind.BID);
         ClusterStatus status = status();
         AuctionInfo lamp = status.auctions().get(0);
-        Uid prof = Uid.parseHex(lamp.copies().unconfirmed().bidderId());
+        Uid prof = Uid.parseHex(lamp.nodes().copies().unconfirmed().bidderId());
 
         assertThat(Shown.of(lamp)).isEqualTo(new Shown(190_00, "Ada", 1));
         assertThat(Tables.status(status, List.of(), Uid.NOBODY))
@@ -126,7 +129,8 @@ class UnconfirmedBidsTest {
         AuctionInfo lamp = status().auctions().get(0);
 
         assertThat(lamp.unconfirmedSentence("")).as("%s", lamp).contains("stored but not confirmed", "590.00 by Ada");
-        assertThat(lamp.bids() + lamp.copies().unconfirmed().bids()).isEqualTo(41);
+        assertThat(lamp.bidding().bids() + lamp.nodes().copies().unconfirmed().bids())
+                .isEqualTo(41);
     }
 
     static LongStream seeds() {

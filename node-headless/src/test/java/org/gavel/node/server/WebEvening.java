@@ -1,6 +1,7 @@
 package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -38,15 +39,12 @@ final class WebEvening {
     }
 
     static SaleLot lot(int number) {
-        return new SaleLot(
-                Integer.toString(number),
-                "Lot " + number,
-                "About it",
-                10_00,
-                1_00,
-                number == 2 ? RESERVE_CENTS : 0,
-                "",
-                "");
+        return aLot(Integer.toString(number), "Lot " + number)
+                .description("About it")
+                .start(10_00)
+                .increment(1_00)
+                .reserve(number == 2 ? RESERVE_CENTS : 0)
+                .build();
     }
 
     static String token(String name) {

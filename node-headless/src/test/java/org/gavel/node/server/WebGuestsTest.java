@@ -3,6 +3,7 @@ package org.gavel.node.server;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,7 @@ class WebGuestsTest {
         String sale = await(clerk.client.startSale(SaleRequest.of("fair", "Fair", terms)))
                 .auctionId();
         List<SaleLot> lots = Stream.of("1", "2")
-                .map(lot -> new SaleLot(lot, "Lot " + lot, "", 1_00, 0, 0, "", ""))
+                .map(lot -> aLot(lot, "Lot " + lot).start(1_00).build())
                 .toList();
         await(clerk.client.say(sale, SaleWord.lots(lots)));
         await(clerk.client.say(sale, SaleWord.begin()));

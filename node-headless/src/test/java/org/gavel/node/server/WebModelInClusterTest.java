@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.gavel.node.server.WebEvening.SALE;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -387,7 +388,7 @@ class WebModelInClusterTest {
         evening.await(evening.clerk.client.web().addTokens(List.of(13), () -> WebEvening.token("card")));
         GuestView card = evening.await(web.guest(WebEvening.token("card"))).orElseThrow();
         assertThat(web.account(card).lots()).containsExactly(new Account.OwnLot(SALE, "1", null, null));
-        SaleLot vase = new SaleLot("2", "Vase", "", 10_00, 0, 0, "", "", 40_00);
+        SaleLot vase = aLot("2", "Vase").start(10_00).buyNow(40_00).build();
         evening.say(SaleWord.lots(List.of(vase)));
         cluster.run(100);
         assertThat(lot("2").status().buyNowCents()).isEqualTo(40_00);

@@ -1,12 +1,15 @@
 package org.gavel.node.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.LotInfoBuilder.aLotInfo;
+import static org.gavel.protocol.client.SaleInfoBuilder.aSale;
 
 import java.util.List;
 import java.util.function.Function;
 import org.gavel.node.cli.options.PremiumConverter;
 import org.gavel.node.cli.options.RangeConverter;
 import org.gavel.node.cli.options.WebConverter;
+import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
@@ -19,10 +22,12 @@ import picocli.CommandLine;
 
 /** Checks that Arabic, Persian, Devanagari and full-width digits are read as ASCII digits are. */
 class OtherDigitsTest {
-    private static final LotInfo LOT =
-            new LotInfo("12", "Rug", null, "open", null, 500, 500, 0, null, null, 0, 0, 0, null, null);
-    private static final SaleInfo SALE = new SaleInfo(
-            "fair-1", "Fair", "live", "running", 1, 0, "12", 0, "", List.of(), "", List.of(LOT), List.of());
+    private static final LotInfo LOT = aLotInfo("12", LotTexts.of("Rug", null))
+            .priceCents(500)
+            .minimumCents(500)
+            .build();
+    private static final SaleInfo SALE =
+            aSale("fair-1", "Fair").seq(1).front("12").lots(List.of(LOT)).build();
 
     private static void assertReadAlike(String ascii, Function<String, Object> reader) {
         for (char zero : "٠۰०０".toCharArray()) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.Departure;
 import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
@@ -20,8 +21,8 @@ import org.junit.jupiter.api.Test;
 /** Tests when a web node tells its event that a phone has reached it. */
 class PhoneArrivalsTest {
     private static final String URL = "http://192.168.1.1:8080";
-    private static final EventProfile EVENT =
-            EventProfile.NONE.with(new EventChange.PutComputer(new Uid(1), Computer.Platform.LINUX, List.of()));
+    private static final EventProfile EVENT = EventProfile.NONE.with(
+            new EventChange.PutComputer(new Uid(1), Computer.Platform.LINUX, List.of(), Departure.NONE));
 
     private final List<EventChange> sent = new ArrayList<>();
     private final PhoneArrivals arrivals =

@@ -2,9 +2,9 @@ package org.gavel.node.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.node.web.Phone.API;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.List;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.seal.ClusterKey;
 import org.gavel.protocol.seal.JoinCode;
 import org.gavel.protocol.seal.Phrase;
@@ -16,7 +16,8 @@ class SecuredWebTest {
     void shouldListTheWebNodesAndTakeBidsOnlyFromGuestsWithTheJoinCode() throws Exception {
         ClusterKey key = ClusterKey.of(new Phrase(Phrase.list().subList(0, Phrase.WORDS)), "hall");
         try (WebCluster cluster = new WebCluster("hall", key, WebCluster.NODES_FOR_ONE_SALE, 2)) {
-            String sale = cluster.startSale(List.of(new SaleLot("1", "Lamp", "", 10_00, 1_00, 0, "", "")));
+            String sale = cluster.startSale(
+                    List.of(aLot("1", "Lamp").start(10_00).increment(1_00).build()));
             Phone stranger = cluster.phone(0);
             Phone guest = stranger.with("Gavel-Join-Code", JoinCode.of(key)).checkIn("Anna");
 

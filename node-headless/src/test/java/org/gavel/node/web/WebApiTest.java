@@ -3,6 +3,7 @@ package org.gavel.node.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.node.web.Phone.API;
 import static org.gavel.node.web.WebCluster.await;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -17,6 +18,7 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.wire.Json;
 import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.AfterAll;
@@ -42,16 +44,12 @@ class WebApiTest {
         sale = cluster.startSale(IntStream.rangeClosed(1, 13)
                 .mapToObj(n -> n == 13
                         ? SaleLot.atFixedPrice("T", LotTexts.of("Ticket", ""), 20_00, 3)
-                        : new SaleLot(
-                                "" + n,
-                                "Lot <b>" + n,
-                                "",
-                                10_00,
-                                1_00,
-                                n == 4 ? RESERVE_CENTS : 0,
-                                "",
-                                "",
-                                n == 4 ? 0 : 500_00))
+                        : aLot("" + n, "Lot <b>" + n)
+                                .start(10_00)
+                                .increment(1_00)
+                                .reserve(n == 4 ? RESERVE_CENTS : 0)
+                                .buyNow(n == 4 ? 0 : 500_00)
+                                .build())
                 .toList());
         first = cluster.phone(0);
         second = cluster.phone(1);
@@ -303,7 +301,7 @@ class WebApiTest {
         Eventually.USUALLY.holds(
                 "three nodes are idle",
                 () -> await(cluster.clerk().status()).nodes().stream()
-                                .filter(node -> node.role().equals("idle"))
+                                .filter(node -> node.role() == Duty.IDLE)
                                 .count()
                         >= 3);
         ItemInfo item = await(cluster.clerk().list()).items().get(0);

@@ -79,11 +79,11 @@ final class AcceptedBids {
 
     /** The result of a single item has at least as many bids and as high a price as any answer has named. */
     void compare(AuctionInfo result, CheckFindings findings) {
-        String stored = "The stored result, " + Plurals.count(result.bids(), "bid") + " up to "
-                + money.format(result.priceCents()) + ", ";
+        String stored = "The stored result, " + Plurals.count(result.bidding().bids(), "bid") + " up to "
+                + money.format(result.bidding().priceCents()) + ", ";
         accepted.stream()
-                .filter(bid -> bid.answer().outcome().bids() > result.bids()
-                        || bid.answer().priceCents() > result.priceCents())
+                .filter(bid -> bid.answer().outcome().bids() > result.bidding().bids()
+                        || bid.answer().priceCents() > result.bidding().priceCents())
                 .findFirst()
                 .ifPresentOrElse(
                         bid -> findings.failed(stored + "lacks the accepted bid" + amount(bid) + "."),

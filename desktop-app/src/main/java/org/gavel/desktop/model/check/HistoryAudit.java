@@ -89,8 +89,10 @@ final class HistoryAudit {
             return;
         }
         List<HistoryLine> bids = standingBids();
-        if (bids.size() == result.bids()
-                && (bids.isEmpty() || bids.get(bids.size() - 1).amountCents() == result.priceCents())) {
+        if (bids.size() == result.bidding().bids()
+                && (bids.isEmpty()
+                        || bids.get(bids.size() - 1).amountCents()
+                                == result.bidding().priceCents())) {
             findings.passed("The history and the stored result agree on the number of bids and the price.");
         } else {
             findings.failed("The history and the stored result differ in the number of bids or the price.");

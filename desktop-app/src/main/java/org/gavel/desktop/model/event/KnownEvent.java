@@ -22,17 +22,6 @@ public record KnownEvent(
         List<String> problems,
         List<LocalNetwork> networks,
         UnusedLogs unusedLogs) {
-    /** Describes an event of which this computer has no unused logs. */
-    public KnownEvent(
-            SavedEvent saved,
-            Phrase passphrase,
-            String bind,
-            boolean running,
-            List<String> problems,
-            List<LocalNetwork> networks) {
-        this(saved, passphrase, bind, running, problems, networks, UnusedLogs.NONE);
-    }
-
     public String name() {
         return saved.name();
     }

@@ -54,7 +54,8 @@ public final class LocalEvents implements EventAccess {
         List<Elsewhere> all = new ArrayList<>();
         for (EventFolder folder : events.saved().ofOtherComputers()) {
             try {
-                KnownEvent event = new KnownEvent(folder.read(), folder.passphrase(), "", false, List.of(), List.of());
+                KnownEvent event = new KnownEvent(
+                        folder.read(), folder.passphrase(), "", false, List.of(), List.of(), UnusedLogs.NONE);
                 all.add(new Elsewhere(event, folder.otherComputer()));
             } catch (EventException e) {
                 continue; // Its own computer reports the damage.

@@ -115,7 +115,7 @@ public final class Countdown {
         } else if (stopped || reportedLeftMs == UNKNOWN) {
             return shownMs;
         }
-        listedLeftMs = info.endsInMs();
+        listedLeftMs = info.bidding().endsInMs();
         long nodesLeftMs = Math.max(0, reportedLeftMs - Math.max(0, view.nowMs() - reportedAtMs));
         long setbackMs = nodesLeftMs - shownMs;
         boolean resuming = stopped || catchingUp || view.nowMs() <= resumingUntilMs;

@@ -30,7 +30,8 @@ final class AuctionViews {
 
     static ItemView item(BoardEntry entry, Photo photo) {
         AuctionRow row = entry.row();
-        Long buyNowCents = row.isOver() || row.sale() ? null : entry.info().buyNowCents();
+        Long buyNowCents =
+                row.isOver() || row.sale() ? null : entry.info().bidding().buyNowCents();
         String buyNow = buyNowCents == null ? "" : row.money().format(buyNowCents);
         String caption = row.sale()
                 ? row.isOver() ? "At the hammer" : ""
@@ -172,8 +173,8 @@ final class AuctionViews {
         LotInfo lot = sale.isKnown() ? sale.currentLot().lot() : null;
         return new BidStanding.Options(
                 true,
-                lot != null && row.mine().isHighBidder() ? lot.maximumCents() : null,
-                lot != null ? lot.buyNowCents() : null,
+                lot != null && row.mine().isHighBidder() ? lot.amounts().maximumCents() : null,
+                lot != null ? lot.amounts().buyNowCents() : null,
                 false,
                 0,
                 0);
@@ -209,16 +210,17 @@ final class AuctionViews {
     /** After a power cut, the app may have been told of more committed bids than the surviving replicas know. */
     private static String unconfirmed(BoardEntry entry, ClusterView view) {
         AuctionInfo info = entry.info();
-        UnconfirmedBids stored = info.copies() == null ? null : info.copies().unconfirmed();
-        long shown = Math.max(entry.row().bids(), info.bids());
-        if (stored == null || info.bids() + stored.bids() <= shown) {
+        UnconfirmedBids stored =
+                info.nodes().copies() == null ? null : info.nodes().copies().unconfirmed();
+        long shown = Math.max(entry.row().bids(), info.bidding().bids());
+        if (stored == null || info.bidding().bids() + stored.bids() <= shown) {
             return "";
         }
         String currency = stored.currency().isEmpty()
                 ? MoneyFormat.of(view, info.auctionId()).currency()
                 : stored.currency();
         return new UnconfirmedBids(
-                        info.bids() + stored.bids() - shown,
+                        info.bidding().bids() + stored.bids() - shown,
                         stored.amountCents(),
                         stored.bidder(),
                         stored.bidderId(),
@@ -237,7 +239,7 @@ final class AuctionViews {
                     : "Bidding is paused. " + AccountWords.advice(account.get());
         }
         if (entry.row().outOfReach()) {
-            AuctionInfo.Copies copies = entry.info().copies();
+            AuctionInfo.Copies copies = entry.info().nodes().copies();
             return copies == null || copies.missing().isEmpty()
                     ? BidStanding.OUT_OF_REACH
                     : BidStanding.outOfReach(PlainText.line(String.join(" and ", copies.missing())));

@@ -457,7 +457,7 @@ public final class AuctionsScreen implements Screen {
             // Of two open sales the room follows the one that is called from the stage.
             sales().stream()
                     .filter(sale -> sale.details().isPresent())
-                    .min(Comparator.comparing(SaleSummary::state).thenComparing(sale -> sale.details().get().saleWay() == SaleWay.SILENT))
+                    .min(Comparator.comparing(SaleSummary::state).thenComparing(sale -> sale.details().get().way() == SaleWay.SILENT))
                     .ifPresent(sale -> openSale.page().toggleProjector(model.sales().get(sale.id())));
         }
     }

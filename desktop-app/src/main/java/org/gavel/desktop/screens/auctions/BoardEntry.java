@@ -47,7 +47,9 @@ final class BoardEntry {
 
     /** An ended auction is followed once if the user may have won or lost it, because only its nodes can tell. */
     boolean wantsFollowing(String myName, long reportMs) {
-        boolean involved = info.leader() != null && !myName.isEmpty() && Names.isSame(info.leader(), myName)
+        boolean involved = info.bidding().leader() != null
+                        && !myName.isEmpty()
+                        && Names.isSame(info.bidding().leader(), myName)
                 || sale.isSingleAuction() && sale.hasBid();
         return !isFollowed() && reportMs > brokenOffMs && (!isOver() || involved && !wasFollowed);
     }
@@ -119,7 +121,8 @@ final class BoardEntry {
     String description() {
         if (info.isSale()) {
             return sale.isKnown()
-                    ? "A " + sale.info().way() + " sale: " + sale.totals().soldSummary()
+                    ? "A " + sale.info().way().word() + " sale: "
+                            + sale.totals().soldSummary()
                     : "";
         }
         return Optional.ofNullable(sale.isKnown() ? sale.currentLot().lot().description() : null)

@@ -179,13 +179,11 @@ final class BoardModel {
                         result.group(),
                         itemId,
                         title,
-                        "running",
-                        result.activeUid(),
-                        List.of(),
-                        0,
+                        AuctionStatus.RUNNING,
+                        new AuctionInfo.Nodes(result.activeUid(), List.of(), null),
+                        AuctionInfo.Bidding.UNREPORTED,
                         null,
-                        0,
-                        0,
+                        null,
                         null));
     }
 

@@ -37,11 +37,19 @@ final class BoardRows {
         MoneyFormat money = SampleItems.money(info);
         LotInfo lot = single.isKnown() ? single.currentLot().lot() : null;
         boolean over = isOver(info, progress);
-        boolean newer = lot != null && (!lot.isOpen() || lot.bids() >= info.bids());
+        boolean newer =
+                lot != null && (!lot.isOpen() || lot.bids() >= info.bidding().bids());
         // An auction that ended without events and without bids has no price.
-        long price = newer ? lot.priceCents() : (over ? info.bids() > 0 : info.isReported()) ? info.priceCents() : -1;
-        String leader =
-                newer ? single.names().highBidder(lot) : info.leader() == null ? "" : PlainText.line(info.leader());
+        long price = newer
+                ? lot.priceCents()
+                : (over ? info.bidding().bids() > 0 : info.isReported())
+                        ? info.bidding().priceCents()
+                        : -1;
+        String leader = newer
+                ? single.names().highBidder(lot)
+                : info.bidding().leader() == null
+                        ? ""
+                        : PlainText.line(info.bidding().leader());
         boolean belowReserve = newer && lot.bids() > 0 && Boolean.FALSE.equals(lot.reserveMet());
         long leftMs = over ? 0 : leftMs(info, progress, clock, view);
         // A clock that nobody has reported yet is about to start, unless the auction is known to be in trouble.
@@ -55,7 +63,9 @@ final class BoardRows {
                 state(info, over, view),
                 price,
                 leader,
-                newer ? Math.max(lot.bids(), info.bids()) : info.bids(),
+                newer
+                        ? Math.max(lot.bids(), info.bidding().bids())
+                        : info.bidding().bids(),
                 !over && newer && lot.isOpen() ? lot.minimumCents() : -1,
                 leftMs,
                 !over && !starting && clock.isStopped(),
@@ -83,12 +93,14 @@ final class BoardRows {
         if (over || info.standsStill()) {
             return over ? State.FINISHED : State.NO_QUORUM;
         }
-        if (view.group(info.auctionId()).map(GroupView::electing).orElse(info.active() == null)) {
+        if (view.group(info.auctionId())
+                .map(GroupView::electing)
+                .orElse(info.nodes().active() == null)) {
             return State.ELECTING;
         }
         return switch (info.status()) {
             case PENDING -> State.PENDING;
-            case ELECTING, UNKNOWN -> State.ELECTING;
+            case ELECTING, PREPARED, UNKNOWN -> State.ELECTING;
             case RUNNING -> State.RUNNING;
             case BREAK -> State.BREAK;
             case PAUSED -> State.PAUSED;
@@ -111,7 +123,7 @@ final class BoardRows {
                 prepared ? State.PREPARED : state,
                 !sale.isKnown() ? -1 : sale.totals().boardPriceCents(),
                 "",
-                !sale.isKnown() ? info.bids() : sale.totals().bids(),
+                !sale.isKnown() ? info.bidding().bids() : sale.totals().bids(),
                 -1,
                 over ? 0 : -1,
                 !over && Countdown.standsStill(info, view),
@@ -146,10 +158,11 @@ final class BoardRows {
         boolean newer = progress.leftMs() != ReportedOutcome.ABSENT
                 && (!info.isReported()
                         || progress.heardMs() > reportedAtMs
-                                && (progress.isCurrent() || progress.leftMs() < info.endsInMs()));
+                                && (progress.isCurrent()
+                                        || progress.leftMs() < info.bidding().endsInMs()));
         return newer
                 ? clock.updateFromEvent(info, progress.leftMs(), progress.heardMs(), view)
-                : clock.update(info, info.isReported() ? info.endsInMs() : -1, reportedAtMs, view);
+                : clock.update(info, info.isReported() ? info.bidding().endsInMs() : -1, reportedAtMs, view);
     }
 
     private static boolean isCancelled(AuctionInfo info, AuctionProgress progress) {
@@ -161,12 +174,12 @@ final class BoardRows {
     private static Mine mine(AuctionInfo info, SaleModel single, boolean newer, boolean over) {
         AuctionProgress progress = single.progress();
         LotRow row = single.currentLot();
-        boolean leads = single.isUser(row.lot().leader());
+        boolean leads = single.isUser(row.lot().highBidder().id());
         boolean hasBid = leads
                 || single.hasBid()
                 || single.user().filter(user -> user.bids() > 0).isPresent();
         boolean sold = row.lot().isOpen()
-                ? info.leader() != null && !info.leader().isEmpty()
+                ? info.bidding().leader() != null && !info.bidding().leader().isEmpty()
                 : row.lot().isSold();
         if (over && isCancelled(info, progress)) {
             return hasBid || single.isClerk() ? Mine.CANCELLED : Mine.NOTHING;
@@ -182,7 +195,9 @@ final class BoardRows {
         if (leads) {
             return !newer ? Mine.JOINED : row.mine().isHighBidder() ? row.mine() : Mine.LEADING;
         }
-        if (!newer && info.leaderId() != null && single.isUser(info.leaderId())) {
+        if (!newer
+                && info.bidding().leaderId() != null
+                && single.isUser(info.bidding().leaderId())) {
             return hasBid || single.user().isPresent()
                     ? Mine.JOINED
                     : Mine.NOTHING; // The missing bid may be the user's.
@@ -197,9 +212,10 @@ final class BoardRows {
             return withReason("cancelled", closing);
         }
         if (closing == null) {
-            return info.leader() == null || info.leader().isEmpty()
+            return info.bidding().leader() == null || info.bidding().leader().isEmpty()
                     ? "not sold"
-                    : "sold to " + leader + " for " + money.format(info.priceCents());
+                    : "sold to " + leader + " for "
+                            + money.format(info.bidding().priceCents());
         }
         if (closing.sold()) {
             return "sold to " + (single.isUser(closing.winner()) ? "you" : PlainText.line(closing.winnerName()))

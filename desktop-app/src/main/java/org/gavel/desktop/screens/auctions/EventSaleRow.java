@@ -68,7 +68,7 @@ final class EventSaleRow extends HBox {
         thumbnails.show(photos, mostPhotos);
         title.setText(ReadingOrder.leftToRight(sale.title()));
         progress.setText(sale.details()
-                .map(info -> LotText.capitalised(info.way()) + " · " + progress(info))
+                .map(info -> LotText.capitalised(info.way().word()) + " · " + progress(info))
                 .orElse("Waiting for the computers that have its lots"));
         state.setText(wanted == SaleStep.END ? "No lots are left" : state(sale, now));
         BiddingStyles.set(
@@ -105,7 +105,7 @@ final class EventSaleRow extends HBox {
         if (lots.stream().allMatch(LotInfo::hasFixedPrice)) {
             return lots.stream().mapToLong(lot -> lot.fixedPrice().sold()).sum() + " sold at a fixed price";
         }
-        if (sale.saleWay() == SaleWay.SILENT && sale.phase() != SalePhase.FINISHED) {
+        if (sale.way() == SaleWay.SILENT && sale.phase() != SalePhase.FINISHED) {
             long wanted = lots.stream()
                     .filter(lot -> lot.bids() > 0 || lot.soldCents() > 0)
                     .count();

@@ -85,7 +85,7 @@ final class ItemSearchModel {
     void tick(AuctionList overview) {
         if (page == null && overview != null && text.isEmpty()) {
             List<ItemInfo> first = overview.items().stream().limit(PAGE_SIZE).toList();
-            page = new AuctionList(first, List.of(), null, null, null, null, overview.catalogue());
+            page = new AuctionList(first, List.of(), null, null, null, null, overview.catalogue(), null);
             changed();
         }
         if (pending == null && clockMs.getAsLong() >= dueMs) {

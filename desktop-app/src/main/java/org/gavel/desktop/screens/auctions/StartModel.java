@@ -6,7 +6,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 import org.gavel.desktop.feed.AppClock;
-import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.model.items.SampleItems;
 import org.gavel.node.text.Durations;
@@ -14,6 +13,7 @@ import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.money.Money;
+import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.text.PlainText;
 
 /** The start form: what was understood of each field or what is wrong with it, and the request once nothing is. An empty price means the catalogue's. */
@@ -129,7 +129,7 @@ final class StartModel {
 
     /** Says why the cluster has no room for another auction, or returns an empty string. The status may be null. */
     static String lackOfNodes(ClusterStatus status, boolean inEvent) {
-        long idle = status == null ? NODES_MIN : status.nodes().stream().filter(node -> Role.of(node.role()) == Role.IDLE && !node.isMissing()).count();
+        long idle = status == null ? NODES_MIN : status.nodes().stream().filter(node -> node.role() == Duty.IDLE && !node.isMissing()).count();
         if (inEvent || idle >= NODES_MIN) {
             return "";
         }

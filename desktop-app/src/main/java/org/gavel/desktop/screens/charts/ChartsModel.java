@@ -140,7 +140,7 @@ final class ChartsModel {
                 .keySet()
                 .retainAll(auctions.stream().map(AuctionInfo::auctionId).toList());
         auctions.stream()
-                .filter(auction -> auction.standsStill() || auction.active() == null)
+                .filter(auction -> auction.standsStill() || auction.nodes().active() == null)
                 .forEach(auction -> outdatedSinceMs.putIfAbsent(auction.auctionId(), atMs));
     }
 

@@ -91,7 +91,7 @@ record SaleRemoval(String title, SaleInfo sale, int paddle, RemovalPreview previ
         if (!lot.isSold()) {
             return "bidding is closed, and the guest's bids stand. Check it in the sale's Results.";
         }
-        return lot.paddle() == paddle
+        return lot.highBidder().paddle() == paddle
                 ? "the guest has won it. In the sale's Results, sell it to the runner-up or void it."
                 : "it is sold, and the guest's bids may have raised the price. Correct that in the sale's Results.";
     }

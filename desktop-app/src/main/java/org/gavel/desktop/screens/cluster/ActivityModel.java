@@ -147,7 +147,8 @@ final class ActivityModel {
 
     private ActivityEntry ended(AuctionInfo auction, String title, List<BoardLine> board) {
         String detail = board.stream()
-                .filter(line -> line.auctionId().equals(auction.auctionId()) && auction.winner() != null)
+                .filter(line -> line.auctionId().equals(auction.auctionId())
+                        && auction.bidding().winner() != null)
                 .map(line -> title + ", sold to " + line.leader() + " for " + line.price())
                 .findFirst()
                 .orElse(title);

@@ -26,7 +26,7 @@ public record BiddingStart(Desk desk, SaleInfo sale) {
 
     /** Says what the start will do. */
     public String effect() {
-        return switch (sale.saleWay()) {
+        return switch (sale.way()) {
             case SILENT -> "Opens all its lots to your guests." + firstEnd();
             case TIMED -> "Opens its first lot, and starts the clock.";
             case LIVE -> "Opens its first lot, with you as the clerk.";
@@ -62,7 +62,7 @@ public record BiddingStart(Desk desk, SaleInfo sale) {
     private void start(SaleControls sales) {
         AuctionHouse house = desk.house();
         CompletableFuture<BidResult> asClerk =
-                sale.clerks().contains(desk.settings().bidder().toString())
+                sale.desk().clerks().contains(desk.settings().bidder().toString())
                         ? CompletableFuture.completedFuture(null)
                         : house.say(sale.saleId(), SaleWord.clerk());
         desk.notifyFailure(
@@ -74,7 +74,7 @@ public record BiddingStart(Desk desk, SaleInfo sale) {
                                     if (!result.accepted()) {
                                         desk.notify(Notice.warning(
                                                 "Bidding did not start", LedgerModel.sentence(result.reason())));
-                                    } else if (sale.saleWay() == SaleWay.LIVE) {
+                                    } else if (sale.way() == SaleWay.LIVE) {
                                         sales.showClerk(sale.saleId());
                                     }
                                 },

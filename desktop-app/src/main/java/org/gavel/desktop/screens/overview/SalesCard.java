@@ -104,7 +104,7 @@ final class SalesCard extends VBox {
     private Line line(SaleSummary sale) {
         String detail = sale.details()
                 .map(info -> Plurals.count(info.lots().size(), "lot") + " · "
-                        + switch (info.saleWay()) {
+                        + switch (info.way()) {
                             case SILENT -> "Silent: bids by phone";
                             case LIVE -> "Live: called from the stage";
                             case TIMED -> "Timed: one lot at a time";
@@ -122,7 +122,7 @@ final class SalesCard extends VBox {
     }
 
     private String closing(SaleInfo sale) {
-        boolean lasts = sale.saleWay() == SaleWay.SILENT && sale.phase() == SalePhase.PREPARED && sale.terms() != null;
+        boolean lasts = sale.way() == SaleWay.SILENT && sale.phase() == SalePhase.PREPARED && sale.terms() != null;
         return ClosingSentences.of(sale, clock.now())
                 .map(phrase -> Character.toUpperCase(phrase.charAt(0)) + phrase.substring(1))
                 .orElse(lasts ? "Closes " + Durations.clock(sale.terms().eachMs()) + " after the start" : "");

@@ -24,9 +24,11 @@ record BidCount(AuctionInfo listed, long bids) {
         if (after.status() == AuctionStatus.CANCELLED) {
             return 0;
         }
-        long kept = Math.min(bids, after.bids());
+        long kept = Math.min(bids, after.bidding().bids());
         // A new bid could make up the number for a lost one. The price of a single item never falls, so it shows that.
-        boolean highBidLost = !listed.isSale() && listed.bids() > 0 && after.priceCents() < listed.priceCents();
-        return highBidLost ? Math.min(kept, listed.bids() - 1) : kept;
+        boolean highBidLost = !listed.isSale()
+                && listed.bidding().bids() > 0
+                && after.bidding().priceCents() < listed.bidding().priceCents();
+        return highBidLost ? Math.min(kept, listed.bidding().bids() - 1) : kept;
     }
 }

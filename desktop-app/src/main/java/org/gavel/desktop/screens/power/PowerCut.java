@@ -76,7 +76,7 @@ final class PowerCut {
             for (AuctionInfo info : market.list().auctions()) {
                 // The manager's list is a heartbeat old, while the board has each bid as soon as it is accepted.
                 long seen = line(board, info).map(BoardLine::bidCount).orElse(0L);
-                keepLarger(new BidCount(info, Math.max(info.bids(), seen)));
+                keepLarger(new BidCount(info, Math.max(info.bidding().bids(), seen)));
                 line(board, info)
                         .filter(line -> line.paused() && line.ends().contains(":"))
                         .ifPresent(line -> stoppedClocks.put(info.auctionId(), line.ends()));
@@ -107,7 +107,7 @@ final class PowerCut {
                 info.isReported()
                         ? Optional.of(new Outcome(count.keptIn(info), title + " resumed" + terms(info, view)))
                         : Optional.empty();
-            case PENDING, ELECTING, PAUSED, CLOSED, LAPSED, UNKNOWN -> Optional.empty();
+            case PENDING, ELECTING, PAUSED, CLOSED, LAPSED, PREPARED, UNKNOWN -> Optional.empty();
         };
     }
 
@@ -115,7 +115,8 @@ final class PowerCut {
         if (info.isSale()) {
             return ".";
         }
-        String price = MoneyFormat.of(view, info.auctionId()).format(info.priceCents());
+        String price =
+                MoneyFormat.of(view, info.auctionId()).format(info.bidding().priceCents());
         String clock = stoppedClocks.get(info.auctionId());
         return " at " + price + (clock == null ? "." : " with " + clock + " left.");
     }

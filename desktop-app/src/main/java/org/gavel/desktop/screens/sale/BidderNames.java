@@ -39,12 +39,15 @@ public record BidderNames(String me, SaleInfo info, Map<Integer, String> guests)
 
     /** Returns the high bidder's name, or "paddle 17" for a bidder without a name. */
     public String highBidder(LotInfo lot) {
-        if (lot.leader() == null || me.equals(lot.leader())) {
-            return lot.leader() == null ? "" : "you";
+        if (lot.highBidder().isNobody() || me.equals(lot.highBidder().id())) {
+            return lot.highBidder().isNobody() ? "" : "you";
         }
-        boolean named = lot.leaderName() != null && !lot.leaderName().isBlank();
-        String name = named ? PlainText.line(lot.leaderName()) : PlainText.line(guests.getOrDefault(lot.paddle(), ""));
-        return name.isEmpty() ? "paddle " + lot.paddle() : name;
+        boolean named =
+                lot.highBidder().name() != null && !lot.highBidder().name().isBlank();
+        String name = named
+                ? PlainText.line(lot.highBidder().name())
+                : PlainText.line(guests.getOrDefault(lot.highBidder().paddle(), ""));
+        return name.isEmpty() ? "paddle " + lot.highBidder().paddle() : name;
     }
 
     /**
@@ -53,7 +56,7 @@ public record BidderNames(String me, SaleInfo info, Map<Integer, String> guests)
      */
     public String highBidderWithPaddle(LotInfo lot) {
         String leader = highBidder(lot);
-        String paddle = "paddle " + lot.paddle();
+        String paddle = "paddle " + lot.highBidder().paddle();
         return leader.equals(paddle) ? leader : leader + " · " + paddle;
     }
 }

@@ -23,7 +23,9 @@ public final class LotText {
 
     /** Returns "going once" or "going twice", or an empty string before the clerk's first call. */
     public static String calls(LotInfo lot) {
-        return !lot.isOpen() || lot.calls() == 0 ? "" : lot.calls() == 1 ? "going once" : "going twice";
+        return !lot.isOpen() || lot.timing().calls() == 0
+                ? ""
+                : lot.timing().calls() == 1 ? "going once" : "going twice";
     }
 
     /**

@@ -68,14 +68,18 @@ public final class LotViews {
                 corrected.isPresent() ? "Corrected price" : lot.isSold() ? "Hammer price" : caption,
                 money.format(corrected.orElse(lot.priceCents())),
                 lot.bids(),
-                lot.buyNowCents() == null ? "" : money.format(lot.buyNowCents()),
+                lot.amounts().buyNowCents() == null
+                        ? ""
+                        : money.format(lot.amounts().buyNowCents()),
                 "",
                 lot.isCountPartial());
     }
 
     private static ItemView.Listing listing(LotRow row, ItemView.Clock clock) {
         LotInfo lot = row.lot();
-        String state = clock.leftMs() >= 0 ? Durations.clock(clock.leftMs()) : isWaiting(lot) ? "" : lot.state();
+        String state = clock.leftMs() >= 0
+                ? Durations.clock(clock.leftMs())
+                : isWaiting(lot) ? "" : lot.phase().word();
         String style = lot.isOpen() ? "open" : clock.section() == ItemView.Section.UPCOMING ? "to-come" : "over";
         String category = Categories.orEmpty(lot.category());
         return new ItemView.Listing(
@@ -148,13 +152,14 @@ public final class LotViews {
                     : "High bidder: " + sale.names().highBidder(lot);
         }
         if (isWaiting(lot)) {
-            return lot.buyNowCents() == null
+            return lot.amounts().buyNowCents() == null
                     ? "Not open yet."
-                    : "Not open yet. Buy-now price: " + sale.money().format(lot.buyNowCents());
+                    : "Not open yet. Buy-now price: "
+                            + sale.money().format(lot.amounts().buyNowCents());
         }
         return lot.isSold()
                 ? "At the hammer: sold to " + sale.names().highBidder(lot)
-                : "At the hammer: not sold (" + lot.state() + ")";
+                : "At the hammer: not sold (" + lot.phase().word() + ")";
     }
 
     public static BidStanding standing(SaleModel sale, LotRow row) {
@@ -173,8 +178,8 @@ public final class LotViews {
                 sale.money(),
                 new BidStanding.Options(
                         sale.info().takesMaximums() && countMax == 0,
-                        lot.maximumCents(),
-                        lot.buyNowCents(),
+                        lot.amounts().maximumCents(),
+                        lot.amounts().buyNowCents(),
                         Boolean.FALSE.equals(lot.reserveMet()),
                         countMax,
                         sale.purchases(lot).size()),
@@ -205,7 +210,7 @@ public final class LotViews {
             case SOLD ->
                 name + " was sold to " + sale.names().highBidder(lot) + " for "
                         + sale.money().format(lot.priceCents());
-            case PASSED, WITHDRAWN -> name + " was " + lot.state() + ".";
+            case PASSED, WITHDRAWN -> name + " was " + lot.phase().word() + ".";
         };
     }
 

@@ -107,12 +107,12 @@ public final class SaleModel {
     public void reported(AuctionInfo report, long atMs) {
         boolean comparable = single
                 && info != null
-                && info.seq() >= progress.lastSeq()
-                && report.endsInMs() > 0
+                && info.position().seq() >= progress.lastSeq()
+                && report.bidding().endsInMs() > 0
                 && report.status() != AuctionStatus.BREAK
-                && currentLot().lot().bids() == report.bids();
+                && currentLot().lot().bids() == report.bidding().bids();
         if (comparable && progress.endsAtMs() != ReportedOutcome.ABSENT) {
-            arrivals.onClockRead(progress.endsAtMs() - report.endsInMs(), atMs);
+            arrivals.onClockRead(progress.endsAtMs() - report.bidding().endsInMs(), atMs);
         }
     }
 
@@ -128,14 +128,16 @@ public final class SaleModel {
             arrivals.add(result.seq(), result.outcome(), ReportedOutcome.ABSENT, nowMs);
             hasBid |= result.accepted();
         }
-        if (info != null && result.seq() > info.seq() && result.outcome().isBid()) {
+        if (info != null
+                && result.seq() > info.position().seq()
+                && result.outcome().isBid()) {
             answer = result;
             update(info, receivedMs);
         }
     }
 
     private LotInfo withAnswer(LotInfo lot) {
-        boolean newer = answer != null && answer.seq() > info.seq() && lot.isOpen();
+        boolean newer = answer != null && answer.seq() > info.position().seq() && lot.isOpen();
         return newer ? after(lot, answer.outcome()) : lot;
     }
 
@@ -160,20 +162,20 @@ public final class SaleModel {
         return new LotInfo(
                 lot.lot(),
                 lot.texts(),
-                lot.state(),
+                lot.phase(),
                 lot.reserveMet(),
                 bid.priceCents(),
                 bid.minimumCents(),
                 bid.bids(),
-                led ? bid.leader() : null,
-                led ? bid.leaderName() : null,
-                lot.paddle(),
-                lot.calls(),
-                lot.endsAtMs(),
+                new LotInfo.HighBidder(
+                        led ? bid.leader() : null,
+                        led ? bid.leaderName() : null,
+                        lot.highBidder().paddle()),
                 lot.runnerUp(),
-                0,
-                lot.buyNowCents(),
-                lot.maximumCents());
+                new LotInfo.Timing(lot.timing().calls(), lot.timing().endsAtMs(), 0),
+                new LotInfo.Amounts(lot.amounts().buyNowCents(), lot.amounts().maximumCents(), null),
+                null,
+                null);
     }
 
     private void refreshRows() {
@@ -197,7 +199,7 @@ public final class SaleModel {
         if (lot.hasFixedPrice()) {
             return purchases(lot).isEmpty() ? Mine.NOTHING : Mine.BOUGHT;
         }
-        boolean lead = me.equals(lot.leader());
+        boolean lead = me.equals(lot.highBidder().id());
         if (lead) {
             marks.noteBid(lot.lot());
         }
@@ -208,7 +210,7 @@ public final class SaleModel {
             return Mine.LOST;
         }
         if (!lead) {
-            return info.shareABill(me, lot.leader()) ? Mine.PARTNER : lot.isOpen() ? Mine.OUTBID : Mine.LOST;
+            return info.shareABill(me, lot.highBidder().id()) ? Mine.PARTNER : lot.isOpen() ? Mine.OUTBID : Mine.LOST;
         }
         if (lot.isSold()) {
             return Mine.WON;
@@ -277,7 +279,11 @@ public final class SaleModel {
 
     /** Returns a value that changes with every entry of the log that the app learns of. */
     public Object historyState() {
-        return List.of(progress.lastSeq(), progress.isClosed(), isKnown() ? info.seq() : 0, corrections);
+        return List.of(
+                progress.lastSeq(),
+                progress.isClosed(),
+                isKnown() ? info.position().seq() : 0,
+                corrections);
     }
 
     public OlderBids olderBids() {
@@ -319,7 +325,7 @@ public final class SaleModel {
 
     /** Returns the current lot of a live or timed sale, or null if no lot has been opened. */
     public LotRow currentLot() {
-        return info.front() == null ? null : row(info.front());
+        return info.position().front() == null ? null : row(info.position().front());
     }
 
     public boolean isOutbid(String number) {
@@ -393,7 +399,7 @@ public final class SaleModel {
     }
 
     public boolean isClerk() {
-        return isKnown() && info.clerks().contains(me);
+        return isKnown() && info.desk().clerks().contains(me);
     }
 
     public boolean isOver() {
@@ -402,7 +408,7 @@ public final class SaleModel {
 
     /** Returns a lot's remaining time, or -1 if it has no closing time. */
     public long leftMs(LotInfo lot, long nowMs) {
-        return !lot.isOpen() || lot.endsAtMs() == 0 ? -1 : Math.max(0, info.leftMs(lot) - passedMs(nowMs));
+        return !lot.isOpen() || lot.timing().endsAtMs() == 0 ? -1 : Math.max(0, info.leftMs(lot) - passedMs(nowMs));
     }
 
     /** Returns how far the sale's clock has run since its state arrived. */
@@ -412,7 +418,7 @@ public final class SaleModel {
 
     /** Returns the sale with its clock at this time of the feed. */
     public SaleInfo infoAt(long nowMs) {
-        return info.at(info.timeMs() + passedMs(nowMs));
+        return info.at(info.position().timeMs() + passedMs(nowMs));
     }
 
     public long toPay(LotInfo lot) {

@@ -91,7 +91,7 @@ final class SaleNotifier {
                 row -> row.lot().isSold()
                         ? "Sold to " + sale.names().highBidder(row.lot()) + " for "
                                 + sale.money().format(row.lot().priceCents())
-                        : "The lot was " + row.lot().state(),
+                        : "The lot was " + row.lot().phase().word(),
                 false);
         notifyUpcoming();
     }
@@ -151,7 +151,7 @@ final class SaleNotifier {
     }
 
     private void notifyUpcoming() {
-        if (sale.info().front() == null || sale.info().saleWay() == SaleWay.SILENT) {
+        if (sale.info().position().front() == null || sale.info().way() == SaleWay.SILENT) {
             return;
         }
         sale.rows().stream()

@@ -45,7 +45,7 @@ record UnansweredBid(String lot, long amountCents, long afterSeq, MoneyFormat mo
         if (row == null) {
             return Optional.empty();
         }
-        if (sale.isUser(row.lot().leader()) && row.lot().priceCents() == amountCents) {
+        if (sale.isUser(row.lot().highBidder().id()) && row.lot().priceCents() == amountCents) {
             // The events in between were replaced by a snapshot or by the auction's result.
             return Optional.of(new Resolution(true, bid + " was accepted"));
         }

@@ -23,8 +23,8 @@ final class ClientEnds {
     private static TraceEvent end(TraceEvent event) {
         boolean hears = event.isSending();
         String kind = hears ? event.kind().replace("-sent", "-received") : event.kind().replace("-received", "-sent");
-        return new TraceEvent(event.atMs(), event.peer(), event.protocol(), kind, event.group(), Uid.NOBODY,
-            hears ? "receives the answer" + (event.entry() == null ? "" : " for entry " + event.entry().index()) + " from " + event.node().shortForm() : "sends its command to " + event.node().shortForm(), event.node(), event.message())
+        return TraceEvent.ofMessage(event.atMs(), event.peer(), event.protocol(), kind, event.group(), Uid.NOBODY,
+            hears ? "receives the answer" + (event.entry() == null ? "" : " for entry " + event.entry().index()) + " from " + event.node().shortForm() : "sends its command to " + event.node().shortForm(), event.node(), event.message(), "")
             .atLogicalTime(event.logicalTime()).at(event.atMs(), event.clockErrorMs());
     }
 }

@@ -69,7 +69,7 @@ final class ListedMessages {
         TraceKind kind = message.kind() == ElectionMessage.Kind.TOKEN ? TraceKind.TOKEN_SENT : TraceKind.ELECTED_SENT;
         return message.sending() != null
                 ? message.sending()
-                : new TraceEvent(
+                : TraceEvent.ofMessage(
                                 receipt.atMs(),
                                 message.from(),
                                 receipt.protocol(),
@@ -78,7 +78,8 @@ final class ListedMessages {
                                 message.carries(),
                                 "sent a message, which only its receiver has reported",
                                 message.to(),
-                                receipt.message())
+                                receipt.message(),
+                                "")
                         .with(receipt.facts().log(), message.epoch(), 0, null);
     }
 }

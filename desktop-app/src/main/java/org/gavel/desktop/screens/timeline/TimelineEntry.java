@@ -26,7 +26,7 @@ record TimelineEntry(long number, long atMs, TraceEvent event, String client, El
     /** Creates the summary of an election. */
     static TimelineEntry of(Election election) {
         ElectionAccount account = election.account();
-        TraceEvent event = new TraceEvent(
+        TraceEvent event = TraceEvent.of(
                 election.atMs(),
                 account.leader(),
                 "election",
@@ -39,7 +39,7 @@ record TimelineEntry(long number, long atMs, TraceEvent event, String client, El
 
     /** Creates an entry that the app concludes about a node. */
     static TimelineEntry concluded(long atMs, Uid node, TraceKind kind, String sentence) {
-        TraceEvent event = new TraceEvent(atMs, node, CONCLUDED, kind.word(), Links.NODE_GROUP, node, sentence);
+        TraceEvent event = TraceEvent.of(atMs, node, CONCLUDED, kind.word(), Links.NODE_GROUP, node, sentence);
         return TimelineEntry.of(numberOf(event), event, "");
     }
 

@@ -1,10 +1,10 @@
 package org.gavel.desktop.model.banner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
 
 import java.util.List;
 import org.gavel.desktop.feed.Market;
-import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.status.CatalogueStatus;
 import org.junit.jupiter.api.Test;
 
@@ -15,10 +15,7 @@ class CatalogueBannerTest {
 
     private static Market market(CatalogueStatus catalogue) {
         return new Market(
-                null,
-                new ClusterStatus("test", "1.1", null, List.of(), List.of(), null, null, null, null, null, catalogue),
-                1,
-                "");
+                null, aStatus("test").viewId("1.1").catalogue(catalogue).build(), 1, "");
     }
 
     @Test

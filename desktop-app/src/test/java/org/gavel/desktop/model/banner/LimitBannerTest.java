@@ -1,6 +1,7 @@
 package org.gavel.desktop.model.banner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
 
 import org.gavel.desktop.feed.Market;
 import org.gavel.protocol.client.ClusterStatus;
@@ -8,8 +9,12 @@ import org.junit.jupiter.api.Test;
 
 class LimitBannerTest {
     private static Market market(String warning) {
-        ClusterStatus status = new ClusterStatus(
-                "test", "1.1", null, null, null, null, null, null, null, null, null, null, null, null, warning);
+        ClusterStatus status = aStatus("test")
+                .viewId("1.1")
+                .nodes(null)
+                .auctions(null)
+                .limitWarning(warning)
+                .build();
         return new Market(null, status, 1_000, "");
     }
 

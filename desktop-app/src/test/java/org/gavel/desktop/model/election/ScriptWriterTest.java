@@ -35,7 +35,7 @@ class ScriptWriterTest {
         names.learn(FJORD, "fjord");
         names.learn(AMBER, "amber");
         names.learn(EMBER, "ember");
-        events.add(new TraceEvent(
+        events.add(TraceEvent.of(
                 0, DELTA, "heartbeat", "dead", Links.NODE_GROUP, EMBER, "ember is dead" + TraceEvent.KNOWN_ENDED));
     }
 
@@ -45,7 +45,7 @@ class ScriptWriterTest {
 
     private TraceEvent trace(Uid node, String kind, Uid subject, Uid peer, long message, long epoch, List<Uid> nodes) {
         String protocol = message != 0 ? "election" : "replication";
-        TraceEvent event = new TraceEvent(1, node, protocol, kind, AUCTION, subject, kind, peer, message)
+        TraceEvent event = TraceEvent.ofMessage(1, node, protocol, kind, AUCTION, subject, kind, peer, message, "")
                 .with(AUCTION, epoch, 0, nodes);
         events.add(event);
         return event;

@@ -1,8 +1,8 @@
 package org.gavel.desktop.model.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
 
-import java.util.List;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
@@ -38,8 +38,14 @@ class CountdownTest {
         if (auctioneerResponds) {
             feed.say(AUCTIONEER);
         }
-        AuctionInfo info = new AuctionInfo(
-                "lamp-1", 2, "lamp", "Lamp", "running", "00", List.of(), 4_000, null, 0, listedMs, null);
+        AuctionInfo info = anAuction("lamp-1")
+                .group(2)
+                .itemId("lamp")
+                .title("Lamp")
+                .active("00")
+                .priceCents(4_000)
+                .endsInMs(listedMs)
+                .build();
         return clock.update(info, leftMs, atMs, model.absorb(feed.take()));
     }
 

@@ -39,13 +39,13 @@ class ReplayFeedTest {
         ClusterModel model = new ClusterModel();
         tick(feed, model, recorder);
         feed.pass(1_000);
-        feed.happen(new TraceEvent(1, new Uid(1), "election", "started", 1, Uid.NOBODY, "an election", new Uid(2), 9));
+        feed.happen(TraceEvent.ofMessage(1, new Uid(1), "election", "started", 1, Uid.NOBODY, "an election", new Uid(2), 9, ""));
         tick(feed, model, recorder);
         feed.pass(1_000);
         feed.lose(Statuses.member(2, 3), "its process has ended");
         tick(feed, model, recorder);
         feed.pass(1_000);
-        feed.happen(new TraceEvent(2, new Uid(1), "election", "elected", 1, Uid.NOBODY, "elected"));
+        feed.happen(TraceEvent.of(2, new Uid(1), "election", "elected", 1, Uid.NOBODY, "elected"));
         tick(feed, model, recorder);
         Path file = folder.resolve("trace.jsonl");
         recorder.write(file, "test");
@@ -196,7 +196,7 @@ class ReplayFeedTest {
         ClusterModel model = new ClusterModel();
         for (int i = 0; i < Recorder.MOMENTS_MAX / 1_000 + 2; i++) {
             TraceEvent[] many = new TraceEvent[1_000];
-            java.util.Arrays.fill(many, new TraceEvent(i, new Uid(1), "link", "dropped", 0, Uid.NOBODY, "x"));
+            java.util.Arrays.fill(many, TraceEvent.of(i, new Uid(1), "link", "dropped", 0, Uid.NOBODY, "x"));
             feed.happen(many);
             tick(feed, model, recorder);
         }

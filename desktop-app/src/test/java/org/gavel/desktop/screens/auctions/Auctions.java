@@ -1,13 +1,17 @@
 package org.gavel.desktop.screens.auctions;
 
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
+import static org.gavel.protocol.client.AuctionListBuilder.aList;
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
+
 import java.util.List;
 import org.gavel.desktop.feed.Market;
 import org.gavel.desktop.model.Accounts;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.AuctionList;
-import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.ReportedOutcome;
 
@@ -23,13 +27,18 @@ final class Auctions {
     }
 
     static AuctionInfo info(String auctionId, long group, String itemId, String state, long priceCents, String leader, long bids, long endsInMs) {
-        return new AuctionInfo(auctionId, group, itemId, itemId.equals("lamp") ? "Banker's lamp" : "Vase", state, state.equals("electing") ? null : "000000000000000b",
-            List.of(), priceCents, leader, bids, endsInMs, null);
+        return anAuction(auctionId).group(group).itemId(itemId).title(itemId.equals("lamp") ? "Banker's lamp" : "Vase").status(AuctionStatus.of(state)).active(state.equals("electing") ? null : "000000000000000b").priceCents(priceCents).leader(leader).bids(bids).endsInMs(endsInMs).build();
+    }
+
+    /** Returns a silent sale without bids. */
+    static AuctionInfo silentSale(String saleId, String state, long endsInMs) {
+        AuctionInfo item = info(saleId, "evening", state, 0, null, 0, endsInMs);
+        return new AuctionInfo(saleId, item.group(), item.itemId(), item.title(), item.status(), item.nodes(), item.bidding(), null, SaleWay.SILENT, null);
     }
 
     static Market market(long atMs, AuctionInfo... auctions) {
-        List<ItemInfo> items = List.of(new ItemInfo("lamp", "Banker's lamp", null, 4_000, 500, null), new ItemInfo("vase", "Vase", "blue", 9_000, 1_000, 12_000L));
-        return new Market(new AuctionList(items, List.of(auctions), null), new ClusterStatus("test", "1.1", null, List.of(), List.of(auctions), null), atMs, "");
+        List<ItemInfo> items = List.of(new ItemInfo("lamp", "Banker's lamp", null, 4_000, 500, null, null, null, false), new ItemInfo("vase", "Vase", "blue", 9_000, 1_000, 12_000L, null, null, true));
+        return new Market(aList(items, List.of(auctions)).build(), aStatus("test").viewId("1.1").auctions(List.of(auctions)).build(), atMs, "");
     }
 
     static ClusterView view(long nowMs, Market market) {

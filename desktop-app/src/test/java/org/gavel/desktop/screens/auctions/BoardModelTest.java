@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.auctions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.gavel.desktop.screens.sale.SaleNotification;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionListener;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.StartResult;
@@ -73,8 +75,7 @@ class BoardModelTest {
 
     @Test
     void shouldSayWhichMachinesAnAuctionWaitsForAndStopItsClock() {
-        AuctionInfo still = new AuctionInfo("lamp-1", 2, "lamp", "Banker's lamp", "electing", null, List.of(), 7_000, "noa", 1, 60_000, "lamp-1 stands still: 1 of 3 copies here; birch and coral are missing",
-            new AuctionInfo.Copies(1, 3, List.of("birch", "coral"), false, null));
+        AuctionInfo still = anAuction("lamp-1").group(2).itemId("lamp").title("Banker's lamp").status(AuctionStatus.ELECTING).priceCents(7_000).leader("noa").bids(1).endsInMs(60_000).notice("lamp-1 stands still: 1 of 3 copies here; birch and coral are missing").copies(new AuctionInfo.Copies(1, 3, List.of("birch", "coral"), false, null)).build();
         model.tick(Auctions.view(5_000, Auctions.market(1_000, still)));
         assertThat(row().state().word()).isEqualTo("no quorum");
         assertThat(row().leftMs()).isEqualTo(60_000);
@@ -263,7 +264,7 @@ class BoardModelTest {
     /** A name that turns the line around it, and a title of two lines. */
     @Test
     void shouldLetNoNameOfOthersActOnTheLineAroundIt() {
-        AuctionInfo vase = new AuctionInfo("vase-1", 2, "vase", "A\nvase", "running", "0b", List.of(), 4_000, "\u202enoa", 2, 60_000, null);
+        AuctionInfo vase = anAuction("vase-1").group(2).itemId("vase").title("A\nvase").active("0b").priceCents(4_000).leader("\u202enoa").bids(2).endsInMs(60_000).build();
         model.tick(Auctions.view(1_000, Auctions.market(1_000, vase)));
         assertThat(row().title() + row().leader()).doesNotContain("\n", "\u202e");
         listeners.get("vase-1").onEvent(Auctions.bid("vase-1", 3, 1_000, Auctions.NOA, "\u202ezed", 5_000));
@@ -357,8 +358,7 @@ class BoardModelTest {
         tick(1_000);
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 3, 1_000, Auctions.ME, "mika", 5_000));
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.NOA, "noa", 19_000));
-        AuctionInfo paused = new AuctionInfo("lamp-1", 2, "lamp", "Banker's lamp", "paused", null, List.of(), 19_000, "noa", 4, 60_000, "lamp-1 is paused",
-            new AuctionInfo.Copies(1, 3, List.of("birch", "coral"), false, new UnconfirmedBids(1, 20_000L, "mika", Auctions.ME, null, "€")));
+        AuctionInfo paused = anAuction("lamp-1").group(2).itemId("lamp").title("Banker's lamp").status(AuctionStatus.PAUSED).priceCents(19_000).leader("noa").bids(4).endsInMs(60_000).notice("lamp-1 is paused").copies(new AuctionInfo.Copies(1, 3, List.of("birch", "coral"), false, new UnconfirmedBids(1, 20_000L, "mika", Auctions.ME, null, "€"))).build();
         model.tick(Auctions.view(5_000, Auctions.market(4_000, paused)));
 
         assertThat(row().priceCents()).isEqualTo(19_000);
@@ -372,8 +372,7 @@ class BoardModelTest {
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 3, 1_000, Auctions.ME, "mika", 5_000));
         tick(2_000);
         long bids = row().bids();
-        AuctionInfo paused = new AuctionInfo("lamp-1", 2, "lamp", "Banker's lamp", "paused", null, List.of(), 4_000, null, bids - 1, 60_000, "lamp-1 is paused",
-            new AuctionInfo.Copies(1, 3, List.of("birch", "coral"), false, new UnconfirmedBids(1, 5_000L, "mika", Auctions.ME, null, "")));
+        AuctionInfo paused = anAuction("lamp-1").group(2).itemId("lamp").title("Banker's lamp").status(AuctionStatus.PAUSED).priceCents(4_000).bids(bids - 1).endsInMs(60_000).notice("lamp-1 is paused").copies(new AuctionInfo.Copies(1, 3, List.of("birch", "coral"), false, new UnconfirmedBids(1, 5_000L, "mika", Auctions.ME, null, ""))).build();
         model.tick(Auctions.view(5_000, Auctions.market(4_000, paused)));
 
         assertThat(row().priceCents()).isEqualTo(5_000);
@@ -385,7 +384,7 @@ class BoardModelTest {
         tick(1_000);
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 3, 1_000, Auctions.ME, "mika", 5_000));
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.NOA, "noa", 19_000));
-        AuctionInfo later = new AuctionInfo("lamp-1", 2, "lamp", "Banker's lamp", "running", null, List.of(), 20_000, "mika", 9, 60_000, null, null, null, null, null, Auctions.ME);
+        AuctionInfo later = anAuction("lamp-1").group(2).itemId("lamp").title("Banker's lamp").priceCents(20_000).leader("mika").bids(9).endsInMs(60_000).leaderId(Auctions.ME).build();
         model.tick(Auctions.view(5_000, Auctions.market(4_000, later)));
 
         assertThat(row().mine()).isEqualTo(Mine.JOINED);

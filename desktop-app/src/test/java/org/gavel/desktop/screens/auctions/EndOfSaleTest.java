@@ -33,8 +33,7 @@ class EndOfSaleTest {
 
     private void tick(String state) {
         nowMs += 1_000;
-        AuctionInfo listed =
-                Auctions.info(SALE, "evening", state, 0, null, 0, 0).withWay("silent");
+        AuctionInfo listed = Auctions.silentSale(SALE, state, 0);
         model.tick(Auctions.view(nowMs, Auctions.market(nowMs, listed)));
     }
 

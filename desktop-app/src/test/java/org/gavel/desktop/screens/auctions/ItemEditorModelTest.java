@@ -80,7 +80,8 @@ class ItemEditorModelTest {
 
     @Test
     void shouldCheckSetAndRemoveABuyNowPrice() {
-        ItemEditorModel editor = ItemEditorModel.of(new ItemInfo("vase", "Vase", null, 1_000, 100, 5_000L, 9_000L));
+        ItemEditorModel editor =
+                ItemEditorModel.of(new ItemInfo("vase", "Vase", null, 1_000, 100, 5_000L, 9_000L, null, true));
         editor.type(Field.BUY_NOW, "49");
         assertThat(editor.error(Field.BUY_NOW)).contains("at least the reserve");
 
@@ -95,12 +96,14 @@ class ItemEditorModelTest {
 
     @Test
     void shouldSendOnlyTheFieldsThatWereChanged() {
-        ItemEditorModel editor = ItemEditorModel.of(new ItemInfo("vase", "Vase", "blue", 125_000, 1_000, 200_000L));
+        ItemEditorModel editor =
+                ItemEditorModel.of(new ItemInfo("vase", "Vase", "blue", 125_000, 1_000, 200_000L, null, null, true));
         editor.type(Field.DESCRIPTION, "");
         editor.type(Field.INCREMENT, "5");
         editor.type(Field.RESERVE, "");
 
-        assertThat(editor.save(house)).isCompletedWithValue(new ItemInfo("vase", "Vase", null, 125_000, 500, null));
+        assertThat(editor.save(house))
+                .isCompletedWithValue(new ItemInfo("vase", "Vase", null, 125_000, 500, null, null, null, false));
         assertThat(house.edits)
                 .containsEntry("vase", new ItemEdit(null, "", null, 500L, null, true, null, false, null));
     }

@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.auctions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionListBuilder.aList;
 
 import java.util.Arrays;
 import java.util.List;
@@ -17,12 +18,12 @@ class ItemSearchModelTest {
     private final ItemSearchModel model = new ItemSearchModel(() -> house, Runnable::run, () -> nowMs);
 
     private static ItemInfo item(String id) {
-        return new ItemInfo(id, id, null, 100, 100, null);
+        return new ItemInfo(id, id, null, 100, 100, null, null, null, false);
     }
 
     private static AuctionList page(String next, String... ids) {
         List<ItemInfo> items = Arrays.stream(ids).map(ItemSearchModelTest::item).toList();
-        return new AuctionList(items, List.of(), null, null, null, next, null);
+        return aList(items, List.of()).next(next).build();
     }
 
     private void pass(long ms) {
@@ -115,10 +116,10 @@ class ItemSearchModelTest {
     @Test
     void shouldDistinguishItemsWithTheSameTitleByTheirIds() {
         List<ItemInfo> items = List.of(
-                new ItemInfo("lot-5", "Chair", null, 100, 100, null),
-                new ItemInfo("lot-6", "Chair", null, 100, 100, null),
+                new ItemInfo("lot-5", "Chair", null, 100, 100, null, null, null, false),
+                new ItemInfo("lot-6", "Chair", null, 100, 100, null, null, null, false),
                 item("lamp"));
-        answer(new AuctionList(items, List.of(), null));
+        answer(aList(items, List.of()).build());
 
         assertThat(titles()).containsExactly("Chair · lot-5", "Chair · lot-6", "lamp");
     }
@@ -130,7 +131,7 @@ class ItemSearchModelTest {
 
         CatalogueStatus down =
                 new CatalogueStatus("shop", "connection refused", 0, List.of("row 7: title is blank"), 3, 5_000, null);
-        answer(new AuctionList(List.of(), List.of(), null, null, null, null, down));
+        answer(aList(List.of(), List.of()).catalogue(down).build());
         assertThat(model.isSoldOut()).isFalse();
         assertThat(model.emptyMessage()).contains("database");
         assertThat(model.skipped()).startsWith("Skipped 3 invalid").endsWith("row 7: title is blank");

@@ -72,8 +72,7 @@ class LateStartTest {
 
     @Test
     void shouldShowASalesStartPriceAndThenItsTotal() {
-        AuctionInfo sale = Auctions.info("evening-1", "evening", "running", 0, null, 0, END_MS)
-                .withWay("silent");
+        AuctionInfo sale = Auctions.silentSale("evening-1", "running", END_MS);
         tick(1_000, sale);
         assertThat(model.rows().get(0).price()).isEqualTo("–");
 

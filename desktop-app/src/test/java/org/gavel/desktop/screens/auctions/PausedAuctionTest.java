@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.auctions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
 
 import java.util.List;
 import javafx.scene.control.Button;
@@ -8,6 +9,7 @@ import javafx.scene.control.Label;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionStatus;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the app shows an auction that has lost its quorum. */
@@ -15,20 +17,19 @@ class PausedAuctionTest extends AuctionsWindow {
     private static final String SENTENCE = "lamp-1 stands still: 1 of 3 copies here; birch and coral are missing";
 
     private static AuctionInfo waiting() {
-        return new AuctionInfo(
-                "lamp-1",
-                2,
-                "lamp",
-                "Banker's lamp",
-                "paused",
-                "000000000000000b",
-                List.of(),
-                7_000,
-                "noa",
-                2,
-                60_000,
-                SENTENCE,
-                new AuctionInfo.Copies(1, 3, List.of("birch", "coral"), false, null));
+        return anAuction("lamp-1")
+                .group(2)
+                .itemId("lamp")
+                .title("Banker's lamp")
+                .status(AuctionStatus.PAUSED)
+                .active("000000000000000b")
+                .priceCents(7_000)
+                .leader("noa")
+                .bids(2)
+                .endsInMs(60_000)
+                .notice(SENTENCE)
+                .copies(new AuctionInfo.Copies(1, 3, List.of("birch", "coral"), false, null))
+                .build();
     }
 
     @Test

@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.auctions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,6 +22,7 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.NoAnswerException;
@@ -34,22 +36,14 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 class SaleOnBoardTest extends AuctionsWindow {
     private static AuctionInfo running() {
-        return new AuctionInfo(
-                "evening-1",
-                9,
-                "evening",
-                "An evening",
-                "running",
-                "000000000000000b",
-                List.of(),
-                0,
-                null,
-                0,
-                600_000,
-                null,
-                null,
-                null,
-                "live");
+        return anAuction("evening-1")
+                .group(9)
+                .itemId("evening")
+                .title("An evening")
+                .active("000000000000000b")
+                .endsInMs(600_000)
+                .way(SaleWay.LIVE)
+                .build();
     }
 
     private void openOn(SaleInfo sale) {

@@ -1,13 +1,15 @@
 package org.gavel.desktop.screens.auctions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
 
-import java.util.List;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.testing.SampleSale;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionListener;
+import org.gavel.protocol.client.AuctionStatus;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the board says about a sale of many lots. */
@@ -19,8 +21,14 @@ class SaleRowTest {
     private final SampleSale lots = SampleSale.waiting("silent", 1, SampleSale.NOA);
 
     private ClusterView tick(String state) {
-        AuctionInfo info = new AuctionInfo(
-                SALE, 9, "evening", "An evening", state, "0b", List.of(), 0, null, 0, 0, null, null, null, "silent");
+        AuctionInfo info = anAuction(SALE)
+                .group(9)
+                .itemId("evening")
+                .title("An evening")
+                .status(AuctionStatus.of(state))
+                .active("0b")
+                .way(SaleWay.SILENT)
+                .build();
         ClusterView view = Auctions.view(1_000, Auctions.market(1_000, info));
         model.tick(view);
         return view;

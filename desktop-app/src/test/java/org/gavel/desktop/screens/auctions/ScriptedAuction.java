@@ -1,5 +1,8 @@
 package org.gavel.desktop.screens.auctions;
 
+import static org.gavel.protocol.client.LotInfoBuilder.aLotInfo;
+import static org.gavel.protocol.client.SaleInfoBuilder.aSale;
+
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -7,6 +10,9 @@ import com.google.gson.JsonParser;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.LotTexts;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.Steps;
@@ -90,22 +96,15 @@ final class ScriptedAuction implements AuctionListener {
         Boolean reserveMet = item.has("reserveCents")
                 ? led && standing.priceCents() >= item.get("reserveCents").getAsLong()
                 : null;
-        LotInfo lot = new LotInfo(
-                "1",
-                "",
-                null,
-                !closed ? "open" : standing.sold() ? "sold" : "passed",
-                reserveMet,
-                standing.priceCents(),
-                standing.minimumCents(),
-                Math.max(0, standing.bids()),
-                led ? leader : null,
-                led ? standing.leaderName() : null,
-                0,
-                0,
-                0,
-                null,
-                null);
+        LotInfo lot = aLotInfo("1", LotTexts.of("", null))
+                .phase(!closed ? LotPhase.OPEN : standing.sold() ? LotPhase.SOLD : LotPhase.PASSED)
+                .reserveMet(reserveMet)
+                .priceCents(standing.priceCents())
+                .minimumCents(standing.minimumCents())
+                .bids(Math.max(0, standing.bids()))
+                .leader(led ? leader : null)
+                .leaderName(led ? standing.leaderName() : null)
+                .build();
         SaleTerms terms = !item.has("incrementCents")
                 ? null
                 : new SaleTerms(
@@ -117,23 +116,19 @@ final class ScriptedAuction implements AuctionListener {
                         "",
                         new Steps(List.of(
                                 new Steps.Step(0, item.get("incrementCents").getAsLong()))));
-        return new SaleInfo(
-                event.auctionId(),
-                "",
-                "timed",
-                closed ? "finished" : "running",
-                event.seq(),
-                event.timeMs(),
-                "1",
-                0,
-                "",
-                List.of(seller),
-                Auctions.ME,
-                List.of(lot),
-                List.copyOf(bidders.values()),
-                true,
-                Map.of(),
-                terms);
+        return aSale(event.auctionId(), "")
+                .way(SaleWay.TIMED)
+                .phase(closed ? SalePhase.FINISHED : SalePhase.RUNNING)
+                .seq(event.seq())
+                .timeMs(event.timeMs())
+                .front("1")
+                .clerks(List.of(seller))
+                .you(Auctions.ME)
+                .lots(List.of(lot))
+                .bidders(List.copyOf(bidders.values()))
+                .deskClosed(true)
+                .terms(terms)
+                .build();
     }
 
     @Override

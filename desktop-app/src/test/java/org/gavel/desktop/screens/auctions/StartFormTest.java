@@ -1,6 +1,8 @@
 package org.gavel.desktop.screens.auctions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionListBuilder.aList;
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
 
 import java.util.List;
 import java.util.function.Supplier;
@@ -14,7 +16,6 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
-import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.NoAnswerException;
@@ -73,8 +74,7 @@ class StartFormTest extends AuctionsWindow {
     @Test
     void shouldRefuseAStartAtOnceWhileANewClusterWaitsForNodes() {
         FakeFeed machine = FakeFeed.ringOf(4);
-        ClusterStatus status = new ClusterStatus(
-                "lab", "1.1", null, List.of(), List.of(), null, null, null, null, null, null, null, null, 7);
+        ClusterStatus status = aStatus("lab").viewId("1.1").founders(7).build();
         machine.house(house);
         machine.market(new Market(Auctions.market(0).list(), status, machine.nowMs(), ""));
         window = TestWindow.open(machine);
@@ -232,7 +232,7 @@ class StartFormTest extends AuctionsWindow {
         Supplier<FakeHouse.Search> last = () -> house.searches.get(house.searches.size() - 1);
         TestWindow.await("the search", () -> last.get().query().text().equals("vas"));
         ItemInfo vase = Auctions.market(0).list().items().get(1);
-        last.get().answer().complete(new AuctionList(List.of(vase), List.of(), null));
+        last.get().answer().complete(aList(List.of(vase), List.of()).build());
         TestWindow.await("the match is chosen", () -> textOf("start-chosen").equals("Vase"));
         robot.type(KeyCode.ENTER);
         assertThat(focused()).isEqualTo(Ids.Auctions.START_DURATION);
@@ -241,7 +241,7 @@ class StartFormTest extends AuctionsWindow {
     @Test
     void shouldOfferANewItemWhenAllIsSoldAndKeepItsInputAfterARefusal() {
         feed.house(house);
-        feed.market(new Market(new AuctionList(List.of(), List.of(), null), null, feed.nowMs(), ""));
+        feed.market(new Market(aList(List.of(), List.of()).build(), null, feed.nowMs(), ""));
         window = TestWindow.open(feed);
         TestWindow.await(
                 "the market is known",

@@ -1,8 +1,8 @@
 package org.gavel.desktop.screens.auctions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
 
-import java.util.List;
 import org.gavel.desktop.testing.ManualClock;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
@@ -15,7 +15,7 @@ class StartModelTest {
     private final StartModel form = new StartModel(new ManualClock());
 
     StartModelTest() {
-        form.item(new ItemInfo("lamp", "Banker's lamp", null, 4_000, 500, null));
+        form.item(new ItemInfo("lamp", "Banker's lamp", null, 4_000, 500, null, null, null, false));
     }
 
     @Test
@@ -65,7 +65,7 @@ class StartModelTest {
     /** Bidders may look on. */
     @Test
     void shouldNotShowTheReserveOfTheCatalogue() {
-        form.item(new ItemInfo("vase", "Vase", null, 9_000, 1_000, 12_345L));
+        form.item(new ItemInfo("vase", "Vase", null, 9_000, 1_000, 12_345L, null, null, true));
         assertThat(form.reserveUnderstood()).isEqualTo("From the catalogue");
     }
 
@@ -89,7 +89,7 @@ class StartModelTest {
 
     @Test
     void shouldAskForIdleNodesOnlyOutsideAnEvent() {
-        ClusterStatus noneIdle = new ClusterStatus("fair", "1", null, List.of(), List.of(), null);
+        ClusterStatus noneIdle = aStatus("fair").viewId("1").build();
         assertThat(StartModel.lackOfNodes(noneIdle, false)).endsWith("Add nodes, unless some are still starting.");
         assertThat(StartModel.lackOfNodes(noneIdle, true)).isEmpty();
     }

@@ -1,6 +1,8 @@
 package org.gavel.desktop.screens.charts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
+import static org.gavel.protocol.client.AuctionListBuilder.aList;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -10,8 +12,6 @@ import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.testing.Statuses;
-import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +38,7 @@ class ChartsModelTest {
     }
 
     private Market bids(long bids) {
-        return new Market(new AuctionList(List.of(), List.of(new AuctionInfo("lamp-1", 2, "lamp", "Banker's lamp", "running", "00", List.of(), 4_000, null, bids, 60_000, null)), null), null, nowMs, "");
+        return new Market(aList(List.of(), List.of(anAuction("lamp-1").group(2).itemId("lamp").title("Banker's lamp").active("00").priceCents(4_000).bids(bids).endsInMs(60_000).build())).build(), null, nowMs, "");
     }
 
     private static List<Double> values(TimeSeries series) {

@@ -58,7 +58,7 @@ class MarkersTest {
     }
 
     private static TraceEvent committed(long atMs, TracedCommit.Bid bid) {
-        return new TraceEvent(atMs, Statuses.uid(1), "replication", "committed", 2, Uid.NOBODY, "")
+        return TraceEvent.of(atMs, Statuses.uid(1), "replication", "committed", 2, Uid.NOBODY, "")
                 .about(new TracedCommit(bid, null).at(9));
     }
 

@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.checkout;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -9,7 +10,6 @@ import org.gavel.node.client.ClerkCommands;
 import org.gavel.node.client.ConfinedClient;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.World;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -41,7 +41,10 @@ class SaleRemovalTest {
         SaleTerms terms = new SaleTerms(SaleWay.SILENT, 600_000, 0, 0, 0, "€", Steps.USUAL);
         String id = await(clerk.startSale(SaleRequest.of(name, name, terms))).auctionId();
         await(ClerkCommands.require(
-                clerk, id, SaleWord.lots(List.of(new SaleLot("1", "Quilt", "", 30_00, 5_00, 0, "", "")))));
+                clerk,
+                id,
+                SaleWord.lots(
+                        List.of(aLot("1", "Quilt").start(30_00).increment(5_00).build()))));
         await(ClerkCommands.require(clerk, id, SaleWord.begin()));
         return id;
     }

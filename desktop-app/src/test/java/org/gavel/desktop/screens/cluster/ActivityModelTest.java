@@ -121,8 +121,7 @@ class ActivityModelTest {
     @Test
     void shouldListAnAuctionsStartOnceAndForgetItForAnotherCluster() {
         for (int i = 1; i <= 4; i++) {
-            feed.happen(
-                    new TraceEvent(feed.nowMs(), Statuses.uid(i), "auction", "assigned", 7, Uid.NOBODY, "assigned"));
+            feed.happen(TraceEvent.of(feed.nowMs(), Statuses.uid(i), "auction", "assigned", 7, Uid.NOBODY, "assigned"));
         }
         assertThat(lines()).singleElement().asString().startsWith("Auction started");
         feed.reset();

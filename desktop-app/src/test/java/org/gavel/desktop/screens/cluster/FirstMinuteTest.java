@@ -154,8 +154,8 @@ class FirstMinuteTest {
         awaitActivity(auctioneer.name() + " crashed");
         TestWindow.await(
                 "the bid has survived",
-                () -> !auction().active().equals(auctioneer.uid().toString())
-                        && "mika".equals(auction().leader()));
+                () -> !auction().nodes().active().equals(auctioneer.uid().toString())
+                        && "mika".equals(auction().bidding().leader()));
         assertThat(ringBounds()).isEqualTo(ring);
         robot.push(KeyCode.G);
         awaitStep(ClusterIds.GUIDE_KILL, "done");
@@ -255,7 +255,7 @@ class FirstMinuteTest {
 
         awaitStep(ClusterIds.GUIDE_BID, "done");
         awaitActivity("2 bids, up to ");
-        TestWindow.await("the cluster has both bids", () -> auction().bids() == 2);
+        TestWindow.await("the cluster has both bids", () -> auction().bidding().bids() == 2);
         TestWindow.await("the card says so", () -> robot.from(side)
                 .lookup((Node node) ->
                         node instanceof Label label && label.getText().startsWith("Outbid"))

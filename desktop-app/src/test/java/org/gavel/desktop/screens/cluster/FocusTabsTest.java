@@ -1,6 +1,8 @@
 package org.gavel.desktop.screens.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
+import static org.gavel.protocol.client.AuctionListBuilder.aList;
 
 import java.util.List;
 import java.util.stream.Collectors;
@@ -17,7 +19,6 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.AuctionList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -35,19 +36,16 @@ class FocusTabsTest {
     private static AuctionInfo auction(String id, long group, String title, long cents, long bids, long leftMs) {
         String auctioneer = Statuses.uid(group == 2 ? 1 : 5).toString();
         String leader = bids == 0 ? null : "tove";
-        return new AuctionInfo(
-                id,
-                group,
-                id.substring(0, 4),
-                title,
-                "running",
-                auctioneer,
-                List.of(),
-                cents,
-                leader,
-                bids,
-                leftMs,
-                null);
+        return anAuction(id)
+                .group(group)
+                .itemId(id.substring(0, 4))
+                .title(title)
+                .active(auctioneer)
+                .priceCents(cents)
+                .leader(leader)
+                .bids(bids)
+                .endsInMs(leftMs)
+                .build();
     }
 
     @BeforeEach
@@ -64,7 +62,7 @@ class FocusTabsTest {
     }
 
     private void list(AuctionInfo... auctions) {
-        feed.market(new Market(new AuctionList(List.of(), List.of(auctions), null), null, feed.nowMs(), ""));
+        feed.market(new Market(aList(List.of(), List.of(auctions)).build(), null, feed.nowMs(), ""));
     }
 
     private String words(String id) {

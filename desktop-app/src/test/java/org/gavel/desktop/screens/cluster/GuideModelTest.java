@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.desktop.screens.cluster.GuideModel.State.DONE;
 import static org.gavel.desktop.screens.cluster.GuideModel.State.OFFERED;
 import static org.gavel.desktop.screens.cluster.GuideModel.State.WAITING;
+import static org.gavel.protocol.client.AuctionListBuilder.aList;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,6 @@ import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.node.tools.recording.InferredElections;
-import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
@@ -38,7 +38,7 @@ class GuideModelTest {
     private final GuideModel guide = new GuideModel(node -> NodeAction.KILL.whyNot(node, feed, mode, readOnly));
 
     private List<GuideModel.State> states(BoardLine line, boolean hasBid) {
-        feed.market(new Market(new AuctionList(List.of(), List.of(), null), null, feed.nowMs(), ""));
+        feed.market(new Market(aList(List.of(), List.of()).build(), null, feed.nowMs(), ""));
         guide.update(cluster.absorb(feed.take()), line, BidPanel.Progress.NONE, hasBid);
         return guide.steps().stream().map(GuideModel.Step::state).toList();
     }
@@ -117,7 +117,7 @@ class GuideModelTest {
     /** Reports that this node has become the auctioneer, and waits until its election is over. */
     private void elect(int node, long epoch) {
         Uid leader = Statuses.uid(node);
-        terms.add(new TraceEvent(feed.nowMs(), leader, "replication", "serving", AUCTION_GROUP, leader, "serving")
+        terms.add(TraceEvent.of(feed.nowMs(), leader, "replication", "serving", AUCTION_GROUP, leader, "serving")
                 .with(AUCTION_GROUP, epoch, 0, null));
         feed.happen(InferredElections.complete(terms).get(terms.size() - 1));
         states(LAMP, true);

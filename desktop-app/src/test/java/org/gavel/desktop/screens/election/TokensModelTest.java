@@ -23,7 +23,7 @@ class TokensModelTest {
     private static final Uid HIGH = new Uid(0xc8d0L << 48);
 
     private static TraceEvent event(Uid node, String kind, Uid candidate, Uid peer, long message) {
-        return new TraceEvent(message, node, "election", kind, GROUP, candidate, kind, peer, message)
+        return TraceEvent.ofMessage(message, node, "election", kind, GROUP, candidate, kind, peer, message, "")
                 .with(GROUP, 2, 0, null);
     }
 

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PhoneFilesTest {
     private static final WebLinks LINKS = new WebLinks("http://192.168.178.120:8080", "K7QM2XD9PA");
     private static final WebLinks OTHER_LINKS = new WebLinks("http://192.168.178.121:8080", "K7QM2XD9PA");
-    private static final SignIn ANNA = new SignIn(47, "Anna", "a".repeat(43));
+    private static final SignIn ANNA = new SignIn(47, "Anna", "a".repeat(43), "");
 
     @TempDir
     Path folder;

@@ -1,6 +1,9 @@
 package org.gavel.desktop.screens.power;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
+import static org.gavel.protocol.client.AuctionListBuilder.aList;
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
 
 import java.util.List;
 import java.util.stream.IntStream;
@@ -14,8 +17,6 @@ import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.client.AuctionInfo;
-import org.gavel.protocol.client.AuctionList;
-import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
@@ -34,14 +35,22 @@ class PowerCutModelTest {
     private long nowMs = 100_000;
 
     private static AuctionInfo lamp(long bids, long priceCents) {
-        return new AuctionInfo(
-                "lamp-1", 2, "lamp", "Lamp", "running", "00", List.of(), priceCents, "kim", bids, 60_000, null);
+        return anAuction("lamp-1")
+                .group(2)
+                .itemId("lamp")
+                .title("Lamp")
+                .active("00")
+                .priceCents(priceCents)
+                .leader("kim")
+                .bids(bids)
+                .endsInMs(60_000)
+                .build();
     }
 
     private void list(AuctionInfo... auctions) {
         feed.market(new Market(
-                new AuctionList(List.of(), List.of(auctions), null),
-                new ClusterStatus("gavel", "1.2", null, List.of(), List.of(auctions), null),
+                aList(List.of(), List.of(auctions)).build(),
+                aStatus("gavel").viewId("1.2").auctions(List.of(auctions)).build(),
                 nowMs,
                 ""));
     }
@@ -92,7 +101,7 @@ class PowerCutModelTest {
         assertThat(tick().stage()).isEqualTo(Stage.ALL_KEPT);
         assertThat(tick()).isNotNull();
         TraceEvent[] election = SampleElection.afterTheFirst(nowMs, NODES.size(), 2);
-        TraceEvent suspicion = new TraceEvent(
+        TraceEvent suspicion = TraceEvent.of(
                 nowMs, Statuses.uid(1), "heartbeat", "suspected", Links.NODE_GROUP, Statuses.uid(0), "birch is silent");
         feed.events(List.of(suspicion, election[2]), 0);
         assertThat(tick()).isNull();

@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.sale;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.LotInfoBuilder.aLotInfo;
 
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import org.gavel.desktop.model.preferences.StoredLines;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.testing.SampleSale;
+import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.LotInfo;
@@ -144,26 +146,24 @@ class SaleModelTest {
 
     @Test
     void shouldShowThePaddleOnceForABidderWithoutAName() {
-        LotInfo lot = new LotInfo(
-                "1", "Thing 1", null, "open", null, 2_000, 2_100, 1, SampleSale.NOA, "", 17, 0, 0, null, null);
+        LotInfo lot = aLotInfo("1", LotTexts.of("Thing 1", null))
+                .priceCents(2_000)
+                .minimumCents(2_100)
+                .bids(1)
+                .leader(SampleSale.NOA)
+                .leaderName("")
+                .paddle(17)
+                .build();
         assertThat(sale.names().highBidderWithPaddle(lot)).isEqualTo("paddle 17");
         assertThat(sale.names()
-                        .highBidderWithPaddle(new LotInfo(
-                                "1",
-                                "Thing 1",
-                                null,
-                                "open",
-                                null,
-                                2_000,
-                                2_100,
-                                1,
-                                SampleSale.NOA,
-                                "Noa",
-                                17,
-                                0,
-                                0,
-                                null,
-                                null)))
+                        .highBidderWithPaddle(aLotInfo("1", LotTexts.of("Thing 1", null))
+                                .priceCents(2_000)
+                                .minimumCents(2_100)
+                                .bids(1)
+                                .leader(SampleSale.NOA)
+                                .leaderName("Noa")
+                                .paddle(17)
+                                .build()))
                 .isEqualTo("Noa · paddle 17");
     }
 

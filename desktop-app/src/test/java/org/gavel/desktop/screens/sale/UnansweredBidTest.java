@@ -1,14 +1,20 @@
 package org.gavel.desktop.screens.sale;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.LotInfoBuilder.aLotInfo;
+import static org.gavel.protocol.client.SaleInfoBuilder.aSale;
 
 import java.util.List;
 import java.util.Optional;
 import org.gavel.desktop.model.items.MoneyFormat;
+import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.LotTexts;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.wire.Worded;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,9 +38,20 @@ class UnansweredBidTest {
     }
 
     private static SaleInfo lot(String state, String leader, long cents) {
-        LotInfo lot = new LotInfo("1", "Lamp", null, state, null, cents, 0, 1, leader, "name", 0, 0, 0, null, null);
-        return new SaleInfo(
-                "lamp-1", "Lamp", "timed", "running", 1, 0, "1", 0, "", List.of(), ME, List.of(lot), List.of());
+        LotInfo lot = aLotInfo("1", LotTexts.of("Lamp", null))
+                .phase(Worded.of(LotPhase.class, state))
+                .priceCents(cents)
+                .bids(1)
+                .leader(leader)
+                .leaderName("name")
+                .build();
+        return aSale("lamp-1", "Lamp")
+                .way(SaleWay.TIMED)
+                .seq(1)
+                .front("1")
+                .you(ME)
+                .lots(List.of(lot))
+                .build();
     }
 
     private Optional<UnansweredBid.Resolution> after(SaleInfo now, AuctionEvent... events) {

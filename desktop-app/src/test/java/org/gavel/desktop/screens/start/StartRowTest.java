@@ -7,6 +7,7 @@ import java.util.List;
 import org.gavel.desktop.feed.FoundCluster;
 import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.desktop.model.event.KnownEvent;
+import org.gavel.desktop.model.event.UnusedLogs;
 import org.gavel.node.client.event.ComputerRole;
 import org.gavel.node.event.EventNetwork;
 import org.gavel.node.event.SavedEvent;
@@ -25,7 +26,8 @@ class StartRowTest {
                     "lan",
                     false,
                     List.of(),
-                    List.of()),
+                    List.of(),
+                    UnusedLogs.NONE),
             "another computer (pc-12)");
 
     private static List<StartRow> rows(FoundCluster... found) {

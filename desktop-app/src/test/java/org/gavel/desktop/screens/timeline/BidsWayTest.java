@@ -20,7 +20,7 @@ class BidsWayTest {
     private final TimelineModel model = new TimelineModel();
 
     private static TraceEvent event(Uid node, String protocol, String kind, Uid peer, long message, String peerName) {
-        return new TraceEvent(AT_MS, node, protocol, kind, 2, Uid.NOBODY, kind + " entry 4", peer, message, peerName).about(4);
+        return TraceEvent.ofMessage(AT_MS, node, protocol, kind, 2, Uid.NOBODY, kind + " entry 4", peer, message, peerName).about(4);
     }
 
     private static TraceEvent between(Uid node, String kind, Uid peer, long message) {
@@ -98,8 +98,8 @@ class BidsWayTest {
         long laterMs = AT_MS + 43_000;
         for (List<Uid> pair : List.of(List.of(ACTIVE, FOLLOWER), List.of(FOLLOWER, ACTIVE))) {
             model.add(List.of(
-                new TraceEvent(laterMs, pair.get(0), "replication", "held-sent", 2, Uid.NOBODY, "acknowledges entry 4", pair.get(1), 50, "").about(4),
-                new TraceEvent(laterMs, pair.get(1), "replication", "held-received", 2, Uid.NOBODY, "acknowledges entry 4", pair.get(0), 50, "").about(4)));
+                TraceEvent.ofMessage(laterMs, pair.get(0), "replication", "held-sent", 2, Uid.NOBODY, "acknowledges entry 4", pair.get(1), 50, "").about(4),
+                TraceEvent.ofMessage(laterMs, pair.get(1), "replication", "held-received", 2, Uid.NOBODY, "acknowledges entry 4", pair.get(0), 50, "").about(4)));
         }
         model.update();
         assertThat(model.diagram().boxes()).singleElement().satisfies(box -> assertThat(box.episode().last().event().atMs()).isEqualTo(AT_MS));

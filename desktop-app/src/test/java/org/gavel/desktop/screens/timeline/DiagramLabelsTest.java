@@ -49,7 +49,8 @@ class DiagramLabelsTest {
         add(EMBER, "election", "token-sent", "sent a token", CEDAR, 1, "");
         add(CEDAR, "election", "token-sent", "sent a token", EMBER, 2, "");
         entries.add(TimelineEntry.concluded(AT_MS + 1, EMBER, TraceKind.POWER_OFF, "lost power"));
-        TraceEvent late = new TraceEvent(AT_MS + 2, CEDAR, "election", "token-sent", 2, CEDAR, "sent", EMBER, 3);
+        TraceEvent late =
+                TraceEvent.ofMessage(AT_MS + 2, CEDAR, "election", "token-sent", 2, CEDAR, "sent", EMBER, 3, "");
         entries.add(TimelineEntry.of(entries.size(), late, ""));
         SpaceTimeDiagram diagram = diagram();
         assertThat(diagram.arrows())
@@ -87,7 +88,7 @@ class DiagramLabelsTest {
     @Test
     void shouldNotShowANodeAsRestartedWhenItNoticesTheRestartOfAnother() {
         add(EMBER, "replication", "serving", "serves as leader of epoch 2", Uid.NOBODY, 0, "");
-        TraceEvent noticed = new TraceEvent(AT_MS, EMBER, "heartbeat", "restarted", 0, CEDAR, "its process has exited");
+        TraceEvent noticed = TraceEvent.of(AT_MS, EMBER, "heartbeat", "restarted", 0, CEDAR, "its process has exited");
         entries.add(TimelineEntry.of(entries.size(), noticed, ""));
 
         SpaceTimeDiagram diagram = diagram(true);
@@ -110,7 +111,7 @@ class DiagramLabelsTest {
 
     private void add(Uid node, String protocol, String kind, String text, Uid peer, long message, String client) {
         TraceEvent event = EarlierEvents.completed(
-                new TraceEvent(AT_MS, node, protocol, kind, 2, Uid.NOBODY, text, peer, message, client));
+                TraceEvent.ofMessage(AT_MS, node, protocol, kind, 2, Uid.NOBODY, text, peer, message, client));
         for (TraceEvent end : ClientEnds.with(event)) {
             entries.add(TimelineEntry.of(entries.size(), end, end.node().equals(node) ? "" : client));
         }

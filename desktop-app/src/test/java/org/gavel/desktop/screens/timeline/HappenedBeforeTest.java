@@ -20,7 +20,7 @@ class HappenedBeforeTest {
     private static final Uid C = new Uid(12);
 
     private static TimelineEntry entry(long number, Uid node, String kind, Uid peer, long message) {
-        return TimelineEntry.of(number, new TraceEvent(1_000 + number, node, "election", kind, 1, node, kind + " it", peer, message), "");
+        return TimelineEntry.of(number, TraceEvent.ofMessage(1_000 + number, node, "election", kind, 1, node, kind + " it", peer, message, ""), "");
     }
 
     private static Wording wording() {

@@ -26,7 +26,7 @@ class TimelineModelTest {
     private final TimelineModel model = new TimelineModel();
 
     private static TraceEvent event(long atMs, Uid node, String protocol, String kind, String sentence) {
-        return new TraceEvent(atMs, node, protocol, kind, 1, Uid.NOBODY, sentence);
+        return TraceEvent.of(atMs, node, protocol, kind, 1, Uid.NOBODY, sentence);
     }
 
     private static TraceEvent at(long atMs, String sentence) {
@@ -59,12 +59,13 @@ class TimelineModelTest {
 
     @Test
     void shouldNotDateAReceiptBeforeItsSending() {
-        add(new TraceEvent(900, AMBER, "election", "token-swallowed", 1, BIRCH, "lower than b04f", BIRCH, 1)
+        add(TraceEvent.ofMessage(900, AMBER, "election", "token-swallowed", 1, BIRCH, "lower than b04f", BIRCH, 1, "")
                 .with(9, 1, 0, null)
                 .withDiscard(Discard.OWN_ID_HIGHER)
                 .atLogicalTime(2)
                 .at(900, 150));
-        add(new TraceEvent(1_000, BIRCH, "election", "token-sent", 1, BIRCH, "sent", AMBER, 1).atLogicalTime(1));
+        add(TraceEvent.ofMessage(1_000, BIRCH, "election", "token-sent", 1, BIRCH, "sent", AMBER, 1, "")
+                .atLogicalTime(1));
         model.wording().name(AMBER, "amber");
         model.wording().name(BIRCH, "birch");
         assertThat(model.log()).extracting(TimelineEntry::atMs).containsExactly(1_000L, 1_000L);

@@ -35,7 +35,7 @@ class TimelineScreenTest {
     }
 
     private static TraceEvent event(Uid node, String kind, Uid peer, long message) {
-        return new TraceEvent(1_000, node, "election", kind, 1, node, kind, peer, message);
+        return TraceEvent.ofMessage(1_000, node, "election", kind, 1, node, kind, peer, message, "");
     }
 
     private SpaceTimePane open() {
@@ -84,7 +84,7 @@ class TimelineScreenTest {
     void shouldDrawOneLanePerBidderAndFilterByTopic() {
         SpaceTimePane diagram = open();
         feed.happen(
-                new TraceEvent(
+                TraceEvent.ofMessage(
                                 1_000,
                                 first,
                                 "replication",
@@ -96,7 +96,7 @@ class TimelineScreenTest {
                                 1,
                                 "tove")
                         .about(5),
-                new TraceEvent(
+                TraceEvent.ofMessage(
                                 1_001,
                                 first,
                                 "replication",

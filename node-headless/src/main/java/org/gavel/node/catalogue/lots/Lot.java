@@ -4,6 +4,8 @@ import com.google.gson.annotations.JsonAdapter;
 import org.gavel.protocol.auction.DescribedLot;
 import org.gavel.protocol.auction.FlatLotJson;
 import org.gavel.protocol.auction.LotTexts;
+import org.gavel.protocol.auction.Pricing;
+import org.gavel.protocol.auction.Pricing.Bidding;
 import org.gavel.protocol.auction.SaleLot;
 
 /**
@@ -42,12 +44,15 @@ public record Lot(
         return new SaleLot(
                 lot,
                 texts,
-                orZero(startPriceCents),
-                orZero(incrementCents),
-                orZero(reserveCents),
-                orZero(buyNowCents),
-                orZero(fixedPriceCents),
-                quantity == null ? 0 : quantity,
+                Pricing.of(
+                        lot,
+                        new Bidding(
+                                orZero(startPriceCents),
+                                orZero(incrementCents),
+                                orZero(reserveCents),
+                                orZero(buyNowCents)),
+                        orZero(fixedPriceCents),
+                        quantity == null ? 0 : quantity),
                 orZero(valueCents));
     }
 

@@ -112,7 +112,7 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
     }
 
     private static Optional<String> valueChange(LotInfo before, SaleLot lot, LongFunction<String> money) {
-        if (Objects.requireNonNullElse(before.valueCents(), 0L) == lot.valueCents()) {
+        if (Objects.requireNonNullElse(before.amounts().valueCents(), 0L) == lot.valueCents()) {
             return Optional.empty();
         }
         return Optional.of(
@@ -148,7 +148,7 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
 
     /** Clients know a buy-now price only while the lot is waiting or open. */
     private static Optional<String> buyNowChange(LotInfo before, SaleLot lot, LongFunction<String> money) {
-        long cents = Objects.requireNonNullElse(before.buyNowCents(), 0L);
+        long cents = Objects.requireNonNullElse(before.amounts().buyNowCents(), 0L);
         if (cents == lot.buyNowCents() || before.phase().isOver()) {
             return Optional.empty();
         }
@@ -199,6 +199,9 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
     }
 
     private boolean isLeader(String seller) {
-        return Sellers.isGuest(seller, Objects.requireNonNullElse(before.leaderName(), ""), before.paddle());
+        return Sellers.isGuest(
+                seller,
+                Objects.requireNonNullElse(before.highBidder().name(), ""),
+                before.highBidder().paddle());
     }
 }

@@ -15,6 +15,8 @@ import org.gavel.node.client.ClerkCommands;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.PriceRules;
+import org.gavel.protocol.auction.Pricing;
+import org.gavel.protocol.auction.Pricing.Bidding;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.sale.LotValidation;
@@ -133,12 +135,15 @@ public final class LotEdit {
         SaleLot lot = new SaleLot(
                 base == null ? number : base.number(),
                 texts,
-                (Long) value.apply(LotPart.START_PRICE),
-                (Long) value.apply(LotPart.INCREMENT),
-                (Long) value.apply(LotPart.RESERVE),
-                (Long) value.apply(LotPart.BUY_NOW),
-                (Long) value.apply(LotPart.FIXED_PRICE),
-                ((Long) value.apply(LotPart.QUANTITY)).intValue(),
+                Pricing.of(
+                        base == null ? number : base.number(),
+                        new Bidding(
+                                (Long) value.apply(LotPart.START_PRICE),
+                                (Long) value.apply(LotPart.INCREMENT),
+                                (Long) value.apply(LotPart.RESERVE),
+                                (Long) value.apply(LotPart.BUY_NOW)),
+                        (Long) value.apply(LotPart.FIXED_PRICE),
+                        ((Long) value.apply(LotPart.QUANTITY)).intValue()),
                 (Long) value.apply(LotPart.VALUE));
         buyNowComplaint(lot).or(() -> LotValidation.complaint(lot)).ifPresent(complaint -> {
             throw new IllegalArgumentException(complaint);

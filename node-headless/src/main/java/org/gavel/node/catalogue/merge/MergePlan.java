@@ -70,7 +70,7 @@ public record MergePlan(List<LotChange> changes, String currency) {
                 .collect(Collectors.groupingBy(lot -> Titles.key(lot.title()), Collectors.counting()));
         Map<String, Long> rowsByTitle =
                 rows.stream().collect(Collectors.groupingBy(row -> Titles.key(row.title()), Collectors.counting()));
-        boolean live = sale.saleWay() == SaleWay.LIVE;
+        boolean live = sale.way() == SaleWay.LIVE;
         List<LotChange> changes = new ArrayList<>();
         for (SaleLot row : rows) {
             LotInfo before = sale.lot(row.number());

@@ -79,7 +79,7 @@ public record SaleOpening(String saleId, long group, Stage stage) {
     }
 
     private static boolean isSame(SaleInfo sale, SaleRequest request, List<SaleLot> lots) {
-        return sale.clerks().indexOf(sale.you()) == 0
+        return sale.desk().clerks().indexOf(sale.you()) == 0
                 && sale.title().equals(request.title())
                 && request.terms().withCurrency(sale.currency()).equals(sale.terms())
                 && mayMean(request.terms().currency(), sale)
@@ -97,7 +97,7 @@ public record SaleOpening(String saleId, long group, Stage stage) {
         LotInfo lot = sale.lot(row.number());
         return lot != null
                 && List.of(LotChange.Kind.SAME, LotChange.Kind.KEEP)
-                        .contains(LotChange.of(lot, row, false, sale.saleWay() == SaleWay.LIVE, Money::format)
+                        .contains(LotChange.of(lot, row, false, sale.way() == SaleWay.LIVE, Money::format)
                                 .kind());
     }
 }

@@ -28,7 +28,7 @@ record StatedParts(LotList list, Lot row) {
             return SaleLot.atFixedPrice(number, texts, priceCents, quantity(present, listed))
                     .withValue(valueCents);
         }
-        return new SaleLot(
+        return SaleLot.takingBids(
                         number,
                         texts,
                         (states(Meaning.START_PRICE) ? listed : present).startPriceCents(),
@@ -80,13 +80,13 @@ record StatedParts(LotList list, Lot row) {
         SaleLot priced = offer != null
                 ? SaleLot.atFixedPrice(
                         lot.lot(), texts, offer.priceCents(), Objects.requireNonNullElse(offer.quantity(), 0))
-                : new SaleLot(
+                : SaleLot.takingBids(
                         lot.lot(),
                         texts,
                         lot.bids() == 0 ? lot.priceCents() : 0,
                         0,
                         lot.reserveMet() == null ? 0 : 1,
-                        Objects.requireNonNullElse(lot.buyNowCents(), 0L));
-        return priced.withValue(Objects.requireNonNullElse(lot.valueCents(), 0L));
+                        Objects.requireNonNullElse(lot.amounts().buyNowCents(), 0L));
+        return priced.withValue(Objects.requireNonNullElse(lot.amounts().valueCents(), 0L));
     }
 }

@@ -34,7 +34,7 @@ record PictureTarget(String subject, List<Lot> lots, boolean isItem) {
         Optional<AuctionInfo> running = list.auctions().stream()
                 .filter(auction -> auction.auctionId().equals(id))
                 .findFirst();
-        if (running.isPresent() && running.get().way() == null) {
+        if (running.isPresent() && !running.get().isSale()) {
             return ofItem(running.get().itemId());
         }
         if (running.isEmpty() && isAvailable(house, list, id)) {

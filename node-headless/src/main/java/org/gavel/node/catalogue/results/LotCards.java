@@ -105,10 +105,13 @@ public final class LotCards {
     }
 
     private String facts(SaleInfo sale, LotInfo lot) {
-        String value = lot.valueCents() == null
+        String value = lot.amounts().valueCents() == null
                 ? ""
                 : PrintedPage.label(words, "statedValue")
-                        + text("p", "value", words.amounts().display(lot.valueCents(), sale.currency()));
+                        + text(
+                                "p",
+                                "value",
+                                words.amounts().display(lot.amounts().valueCents(), sale.currency()));
         String name = sellers.forGuests(lot.texts().get(LotField.SELLER));
         String seller = name.isEmpty() ? "" : PrintedPage.label(words, "print.lots.from") + text("p", "seller", name);
         return "<div class=\"facts\">" + value + seller + "</div>";
@@ -120,7 +123,10 @@ public final class LotCards {
             return "<div class=\"prices\">" + price("price", lot.fixedPrice().priceCents(), sale) + "</div>";
         }
         String prices = price("startPrice", lot.bids() > 0 ? 0 : lot.priceCents(), sale)
-                + price("buyNow", lot.buyNowCents() == null ? 0 : lot.buyNowCents(), sale);
+                + price(
+                        "buyNow",
+                        lot.amounts().buyNowCents() == null ? 0 : lot.amounts().buyNowCents(),
+                        sale);
         if (prices.isEmpty()) {
             return "";
         }

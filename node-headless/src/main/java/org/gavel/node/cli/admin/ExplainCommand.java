@@ -166,7 +166,7 @@ public final class ExplainCommand extends ClientCommand {
             if (which != null && !which.equalsIgnoreCase(RING)) {
                 throw e; // only the manager knows the group numbers of auctions
             }
-            return new ClusterStatus("", "", null, List.of(), List.of(), null);
+            return ClusterStatus.of("", "", null, List.of(), List.of(), null);
         }
     }
 

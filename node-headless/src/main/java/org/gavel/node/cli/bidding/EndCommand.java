@@ -29,7 +29,7 @@ public final class EndCommand extends BidderCommand {
     @Override
     public int run(AuctionHouse house) {
         if (await(house.list()).auctions().stream()
-                .anyMatch(one -> one.auctionId().equals(auction) && one.way() != null)) {
+                .anyMatch(one -> one.auctionId().equals(auction) && one.isSale())) {
             throw new RefusedException(auction + " is a sale of many lots; 'clerk " + auction + " end' ends it");
         }
         await(house.quote(auction)); // An unknown auction is refused before the question.

@@ -96,11 +96,12 @@ public final class ListCommand extends PersonalCommand {
     /** The nodes run a sale from the moment it is prepared. Only the sale itself knows whether bidding has begun. */
     private List<AuctionInfo> asShown(AuctionHouse house, List<AuctionInfo> auctions) {
         List<CompletableFuture<AuctionInfo>> shown = auctions.stream()
-                .map(auction -> !auction.isSale() || auction.bids() > 0 || !SERVED.contains(auction.status())
+                .map(auction -> !auction.isSale() || auction.bidding().bids() > 0 || !SERVED.contains(auction.status())
                         ? CompletableFuture.completedFuture(auction)
                         : house.sale(auction.auctionId())
-                                .thenApply(sale ->
-                                        sale.phase() == SalePhase.PREPARED ? auction.withState(sale.state()) : auction)
+                                .thenApply(sale -> sale.phase() == SalePhase.PREPARED
+                                        ? auction.withStatus(AuctionStatus.PREPARED)
+                                        : auction)
                                 .exceptionally(failure -> auction)
                                 .completeOnTimeout(auction, QUOTE_MS_MAX, TimeUnit.MILLISECONDS))
                 .toList();
@@ -112,7 +113,9 @@ public final class ListCommand extends PersonalCommand {
         Map<String, CompletableFuture<Quote>> quotes = new HashMap<>();
         for (AuctionInfo auction : list.auctions()) {
             boolean answers = !auction.isSale() && !auction.standsStill();
-            if (answers && auction.leader() != null && Names.isSame(auction.leader(), options.as())) {
+            if (answers
+                    && auction.bidding().leader() != null
+                    && Names.isSame(auction.bidding().leader(), options.as())) {
                 quotes.put(
                         auction.auctionId(),
                         house.quote(auction.auctionId())

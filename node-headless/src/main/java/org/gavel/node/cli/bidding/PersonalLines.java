@@ -37,16 +37,22 @@ final class PersonalLines {
     /** Prints each maximum that has changed, and the offer for a lot that has come up. */
     void onSale(SaleInfo sale) {
         for (LotInfo lot : sale.lots()) {
-            if (lot.maximumCents() == null) {
+            if (lot.amounts().maximumCents() == null) {
                 maxima.remove(lot.lot());
-            } else if (!lot.maximumCents().equals(maxima.put(lot.lot(), lot.maximumCents()))) {
-                print("your maximum for lot " + lot.lot() + " is " + Money.format(lot.maximumCents()));
+            } else if (!lot.amounts()
+                    .maximumCents()
+                    .equals(maxima.put(lot.lot(), lot.amounts().maximumCents()))) {
+                print("your maximum for lot " + lot.lot() + " is "
+                        + Money.format(lot.amounts().maximumCents()));
             }
         }
         LotInfo current = sale.inFront();
-        if (current != null && current.isOpen() && current.buyNowCents() != null && !offeredLot.equals(current.lot())) {
+        if (current != null
+                && current.isOpen()
+                && current.amounts().buyNowCents() != null
+                && !offeredLot.equals(current.lot())) {
             offeredLot = current.lot();
-            offer(auction + "/" + current.lot(), current.buyNowCents());
+            offer(auction + "/" + current.lot(), current.amounts().buyNowCents());
         }
     }
 

@@ -59,7 +59,7 @@ public final class AnswerWaiter {
                 .ifPresent(paused -> {
                     lines.err(Tables.plain(paused.notice() + "; this command keeps trying until --timeout expires"
                             + (advice.isEmpty() ? "; 'status' shows which nodes are back" : ". " + advice)));
-                    if (paused.copies().unconfirmed() != null) {
+                    if (paused.nodes().copies().unconfirmed() != null) {
                         lines.err(Tables.plain(paused.unconfirmedSentence(reader.toString())));
                     }
                 });

@@ -67,9 +67,16 @@ record FoundNodes(List<FaultSurveyReply> replies, List<Address> silent) {
         List<NodeInfo> nodes = replies.stream()
                 .map(FaultSurveyReply::node)
                 .map(node -> new NodeInfo(
-                        node.uid().toString(), node.name(), node.address().toString(), "", null, node.incarnation(), 0))
+                        node.uid().toString(),
+                        node.name(),
+                        node.address().toString(),
+                        null,
+                        null,
+                        node.incarnation(),
+                        0,
+                        null))
                 .toList();
-        return of(Uid.parseHex(new ClusterStatus("", "", null, nodes, List.of(), null)
+        return of(Uid.parseHex(ClusterStatus.of("", "", null, nodes, List.of(), null)
                 .resolve(word)
                 .uid()));
     }

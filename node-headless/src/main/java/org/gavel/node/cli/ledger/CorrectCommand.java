@@ -168,7 +168,9 @@ public final class CorrectCommand extends EntryCommand {
             LotInfo lot = info == null ? null : info.lot(row.lot());
             confirm(
                     CorrectionDoubts.beforeRunnerUp(ledger, row, sale, lot, AmountNotation.TERMINAL),
-                    lot != null && mayMissReserve(sale, lot, info.closingTerms().get(lot.lot())));
+                    lot != null
+                            && mayMissReserve(
+                                    sale, lot, info.secrets().closingTerms().get(lot.lot())));
             return sale;
         }
         Change correction = voided
@@ -225,7 +227,7 @@ public final class CorrectCommand extends EntryCommand {
                     ExitCode.REFUSED, row.address() + " has a fixed price; --void offers a purchase again");
         }
         SaleInfo sale = await(house.sale(row.saleId()));
-        if (!sale.clerks().contains(sale.you())) {
+        if (!sale.isClerk()) {
             throw new CliException(
                     ExitCode.REFUSED,
                     options.as() + " is not a clerk of " + row.saleId() + "; ask a clerk to put the lot up again");

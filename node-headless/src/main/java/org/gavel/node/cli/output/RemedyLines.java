@@ -71,7 +71,7 @@ final class RemedyLines {
         return quorums.keptDown().stream()
                 .map(KeptDownNode::name)
                 .sorted()
-                .filter(auction.copies().missing()::contains)
+                .filter(auction.nodes().copies().missing()::contains)
                 .findFirst()
                 .map(name -> "'restart " + name + "' starts that node, and 'heal' ends all injected faults.")
                 .orElse("If a fault was injected, 'heal' ends it.");
@@ -79,7 +79,7 @@ final class RemedyLines {
 
     private static String lastResort(AuctionInfo auction) {
         String release = "'release " + auction.itemId() + "' abandons ";
-        return auction.copies().here() == 0 && !auction.isReported()
+        return auction.nodes().copies().here() == 0 && !auction.isReported()
                 ? release + "the auction. It shows what may be lost and asks first."
                 : "'recover " + auction.auctionId() + "' continues the auction from a surviving replica, and " + release
                         + "it. Both show what may be lost and ask first.";

@@ -50,7 +50,7 @@ public final class Tables {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("RING", "NODE", "UID", "ADDRESS", "ROLE", "AUCTION", "LAST HEARD"));
         for (NodeInfo node : status.nodes()) {
-            rows.add(List.of(String.valueOf(rows.size()), node.name(), shortUid(node.uid()), node.address(), node.role(),
+            rows.add(List.of(String.valueOf(rows.size()), node.name(), shortUid(node.uid()), node.address(), node.role().word(),
                     orNone(node.auctionId()), heard(node)));
         }
         lines.addAll(TerminalColumns.aligned(rows));
@@ -112,11 +112,11 @@ public final class Tables {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("AUCTION", "ITEM", "STATE", "ACTIVE", "FOLLOWERS", "PRICE", "LEADER", "BIDS", "ENDS IN", "BUY NOW", "YOUR MAX"));
         for (AuctionInfo auction : auctions) {
-            String followers = auction.followersOrNone().stream().map(uid -> name(names, uid)).collect(Collectors.joining(" "));
-            rows.add(List.of(auction.auctionId(), auction.itemId(), state(auction), name(names, orNone(auction.active())), followers,
-                    auction.isReported() ? Money.format(auction.priceCents()) : UNHEARD, orNone(auction.leader()),
-                    auction.isReported() ? String.valueOf(auction.bids()) : UNHEARD, auction.isSale() ? "" : auction.isReported() ? Durations.clock(auction.endsInMs()) : UNHEARD, // each lot has its own end
-                    TerminalColumns.amount(auction.buyNowCents()), TerminalColumns.amount(maxima.get(auction.auctionId()))));
+            String followers = auction.nodes().followers().stream().map(uid -> name(names, uid)).collect(Collectors.joining(" "));
+            rows.add(List.of(auction.auctionId(), auction.itemId(), state(auction), name(names, orNone(auction.nodes().active())), followers,
+                    auction.isReported() ? Money.format(auction.bidding().priceCents()) : UNHEARD, orNone(auction.bidding().leader()),
+                    auction.isReported() ? String.valueOf(auction.bidding().bids()) : UNHEARD, auction.isSale() ? "" : auction.isReported() ? Durations.clock(auction.bidding().endsInMs()) : UNHEARD, // each lot has its own end
+                    TerminalColumns.amount(auction.bidding().buyNowCents()), TerminalColumns.amount(maxima.get(auction.auctionId()))));
         }
         List<String> lines = new ArrayList<>(TerminalColumns.aligned(rows, 9));
         auctions.stream().filter(a -> a.notice() != null).forEach(a -> lines.addAll(RemedyLines.ofAuction(a, quorums, reader.toString())));
@@ -124,7 +124,7 @@ public final class Tables {
     }
 
     private static String state(AuctionInfo auction) {
-        return auction.mayRunElsewhere() || auction.status() == AuctionStatus.RUNNING && !auction.isReported() ? "unknown" : auction.standsStill() ? "no quorum" : auction.state();
+        return auction.mayRunElsewhere() || auction.status() == AuctionStatus.RUNNING && !auction.isReported() ? "unknown" : auction.standsStill() ? "no quorum" : auction.status().word();
     }
 
     /** What was sold, to whom, for how much. */
@@ -132,11 +132,11 @@ public final class Tables {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("RESULT", "ITEM", "SOLD TO", "FOR", "BIDS"));
         for (AuctionInfo auction : auctions) {
-            boolean sold = auction.leader() != null;
+            boolean sold = auction.bidding().leader() != null;
             String why = auction.notice() == null ? "" : ": " + auction.notice();
             boolean summed = sold || auction.isSale();
-            rows.add(List.of(auction.auctionId(), auction.title(), sold ? auction.leader() : auction.isSale() ? orNone(auction.notice()) : "not sold" + why,
-                    summed ? Money.format(auction.priceCents()) : "", summed ? String.valueOf(auction.bids()) : ""));
+            rows.add(List.of(auction.auctionId(), auction.title(), sold ? auction.bidding().leader() : auction.isSale() ? orNone(auction.notice()) : "not sold" + why,
+                    summed ? Money.format(auction.bidding().priceCents()) : "", summed ? String.valueOf(auction.bidding().bids()) : ""));
         }
         return TerminalColumns.aligned(rows);
     }

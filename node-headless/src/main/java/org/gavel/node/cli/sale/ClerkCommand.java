@@ -282,12 +282,12 @@ public final class ClerkCommand extends BidderCommand {
     }
 
     private boolean maySend(SaleWord command, SaleInfo info) {
-        if (info.clerks().contains(info.you()) || command.action() == SaleAction.CLERK) {
+        if (info.isClerk() || command.action() == SaleAction.CLERK) {
             return true;
         }
         String remedy = info.phase() == SalePhase.FINISHED
                 ? "the sale is finished, so ask a clerk to run 'checkout --admit " + info.you() + "'"
-                : info.deskClosed()
+                : info.desk().closed()
                         ? "run 'join " + sale + "' and ask a clerk to enter 'admit " + options.as() + "'"
                         : "become one with 'clerk " + sale + " desk', which all participants can see";
         return refuse(
@@ -374,7 +374,7 @@ public final class ClerkCommand extends BidderCommand {
             out(result.outcome().json());
         } else if (result.accepted()) {
             LotInfo lot = lotOf(command, now);
-            ledger.lookUp(lot == null ? 0 : lot.paddle(), now);
+            ledger.lookUp(lot == null ? 0 : lot.highBidder().paddle(), now);
             print(describe(command, result, now.withGuestNames(ledger.names())));
         }
         ledger.refundsAfter(result.outcome().undone().orElse(null))
@@ -477,7 +477,7 @@ public final class ClerkCommand extends BidderCommand {
         if (lot == null) {
             return "the open lots are closing; 'sale " + sale.saleId() + "' shows the results";
         }
-        return line(lot, lot.isOpen() ? "closing" : lot.state());
+        return line(lot, lot.isOpen() ? "closing" : lot.phase().word());
     }
 
     private static String describeEnd(LotInfo lot, SaleInfo sale) {
@@ -511,7 +511,7 @@ public final class ClerkCommand extends BidderCommand {
     private static String currentLot(SaleInfo sale) {
         LotInfo lot = sale.inFront();
         if (lot == null || sale.phase() != SalePhase.RUNNING) {
-            return sale.saleId() + " is " + sale.state() + ", " + SaleCommand.sold(sale)
+            return sale.saleId() + " is " + sale.phase().word() + ", " + SaleCommand.sold(sale)
                     + ClosingSentences.of(sale, ZonedDateTime.now())
                             .filter(any -> sale.phase() != SalePhase.PAUSED)
                             .map(closing -> "; it " + closing)
@@ -522,19 +522,21 @@ public final class ClerkCommand extends BidderCommand {
 
     private static String line(LotInfo lot) {
         String state = !lot.isOpen()
-                ? lot.state()
+                ? lot.phase().word()
                 : (lot.hasFixedPrice()
                                 ? Money.format(lot.priceCents()) + " each"
                                 : "asking " + Money.format(lot.minimumCents()))
-                        + (lot.calls() == 1 ? ", going once" : lot.calls() > 1 ? ", going twice" : "")
-                        + (lot.buyNowCents() == null || lot.hasFixedPrice()
+                        + (lot.timing().calls() == 1
+                                ? ", going once"
+                                : lot.timing().calls() > 1 ? ", going twice" : "")
+                        + (lot.amounts().buyNowCents() == null || lot.hasFixedPrice()
                                 ? ""
-                                : ", buy now " + Money.format(lot.buyNowCents()));
+                                : ", buy now " + Money.format(lot.amounts().buyNowCents()));
         return line(lot, state);
     }
 
     private static String line(LotInfo lot, String state) {
-        String highBid = lot.leader() == null ? "" : ", " + Money.format(lot.priceCents()) + " by " + lot.who();
+        String highBid = lot.highBidder().isNobody() ? "" : ", " + Money.format(lot.priceCents()) + " by " + lot.who();
         return "lot " + lot.lot() + " " + lot.title() + highBid + ": " + state
                 + (lot.hasFixedPrice() ? ", " + lot.fixedPrice().describe() : "");
     }

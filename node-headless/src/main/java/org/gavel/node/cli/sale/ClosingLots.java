@@ -44,6 +44,6 @@ final class ClosingLots {
         List<LotInfo> open = concerned.filter(LotInfo::isOpen).toList();
         return sale.phase() == SalePhase.RUNNING
                 && !open.isEmpty()
-                && open.stream().allMatch(lot -> lot.endsAtMs() != 0 && sale.leftMs(lot) == 0);
+                && open.stream().allMatch(lot -> lot.timing().endsAtMs() != 0 && sale.leftMs(lot) == 0);
     }
 }

@@ -98,7 +98,8 @@ public final class SaleCommand extends PersonalCommand {
                         + BigDecimal.valueOf(sale.premiumPermille(), 1)
                                 .stripTrailingZeros()
                                 .toPlainString() + " % on top";
-        return sale.title() + " (" + sale.saleId() + "), " + sale.way() + ", " + sale.state() + ", " + sold(sale)
+        return sale.title() + " (" + sale.saleId() + "), " + sale.way().word() + ", "
+                + sale.phase().word() + ", " + sold(sale)
                 + ClosingSentences.of(sale, ZonedDateTime.now())
                         .map(closing -> "; " + closing)
                         .orElse("")
@@ -118,14 +119,14 @@ public final class SaleCommand extends PersonalCommand {
         return List.of(
                 lot.lot(),
                 lot.title(),
-                below ? "open, reserve not met" : lot.state(),
+                below ? "open, reserve not met" : lot.phase().word(),
                 lot.phase() == LotPhase.WITHDRAWN ? "" : Money.format(lot.priceCents()),
                 lot.who(),
                 (lot.isCountPartial() ? "at least " : "") + lot.bids(),
                 lot.isOpen() ? Money.format(lot.minimumCents()) : "",
                 endsIn(sale, lot),
-                TerminalColumns.amount(lot.buyNowCents()),
-                TerminalColumns.amount(lot.maximumCents()),
+                TerminalColumns.amount(lot.amounts().buyNowCents()),
+                TerminalColumns.amount(lot.amounts().maximumCents()),
                 "",
                 "",
                 "");
@@ -137,7 +138,11 @@ public final class SaleCommand extends PersonalCommand {
         return List.of(
                 lot.lot(),
                 lot.title(),
-                offer.isOversold() ? offer.describe() : lot.isOpen() && offer.isSoldOut() ? "sold out" : lot.state(),
+                offer.isOversold()
+                        ? offer.describe()
+                        : lot.isOpen() && offer.isSoldOut()
+                                ? "sold out"
+                                : lot.phase().word(),
                 Money.format(offer.priceCents()) + " each",
                 "",
                 "",
@@ -151,6 +156,6 @@ public final class SaleCommand extends PersonalCommand {
     }
 
     private static String endsIn(SaleInfo sale, LotInfo lot) {
-        return lot.endsAtMs() == 0 ? "" : Durations.clock(sale.leftMs(lot));
+        return lot.timing().endsAtMs() == 0 ? "" : Durations.clock(sale.leftMs(lot));
     }
 }

@@ -30,7 +30,7 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
         SaleInfo sale = unfinishedSale();
         MergePlan plan = plan(sale, list);
         report.run();
-        list.noteFor(sale.saleWay()).ifPresent(context.lines()::err);
+        list.noteFor(sale.way()).ifPresent(context.lines()::err);
         if (!json) {
             plan.lines().forEach(line -> context.lines().out(PlainText.line(line)));
         }

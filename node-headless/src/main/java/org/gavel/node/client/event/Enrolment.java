@@ -160,7 +160,7 @@ public final class Enrolment {
     }
 
     private CompletableFuture<Void> list(AuctionHouse house) {
-        return house.changeEvent(new EventChange.PutComputer(id, platform, nodes));
+        return house.changeEvent(new EventChange.PutComputer(id, platform, nodes, Departure.NONE));
     }
 
     private CompletableFuture<Void> checkEntry(AuctionHouse house) {

@@ -28,7 +28,7 @@ record Presence(ClusterStatus status, Census census) {
     /** A sale that has had no auctioneer for this long is not merely changing it. */
     private static final long FAILOVER_MS = 5_000;
 
-    private static final ClusterStatus NO_RING = new ClusterStatus("", "", null, List.of(), List.of(), null);
+    private static final ClusterStatus NO_RING = ClusterStatus.of("", "", null, List.of(), List.of(), null);
 
     static Presence of(Census census) {
         return new Presence(census.status().orElse(NO_RING), census);

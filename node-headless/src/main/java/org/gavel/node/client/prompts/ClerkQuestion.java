@@ -57,7 +57,7 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
         if (command.action() == SaleAction.PADDLE) {
             return beforeRenaming(command, sale, guests);
         }
-        if (command.action() == SaleAction.SOLD && open && sale.saleWay() == SaleWay.LIVE) {
+        if (command.action() == SaleAction.SOLD && open && sale.way() == SaleWay.LIVE) {
             return beforeHammer(lot, money);
         }
         if (command.action() == SaleAction.ACCEPT && lot != null) {
@@ -110,7 +110,7 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
 
     /** The answer names the price, so that the lot does not sell at another if the maximum changes meanwhile. */
     private static Optional<ClerkQuestion> beforeAccept(LotInfo lot, SaleInfo sale, LongFunction<String> money) {
-        Long cents = sale.acceptPrices().get(lot.lot());
+        Long cents = sale.secrets().acceptPrices().get(lot.lot());
         if (cents == null || !lot.isOpen() && lot.phase() != LotPhase.PASSED) {
             return Optional.empty();
         }
@@ -124,7 +124,7 @@ public record ClerkQuestion(String text, String action, SaleWord confirmed) {
         List<String> doubts = new ArrayList<>();
         boolean hasAskingPrice = lot.priceCents() > 0;
         if (bid.bidKind() == BidKind.BUY_NOW) {
-            if (!Long.valueOf(bid.amountCents()).equals(lot.buyNowCents())) {
+            if (!Long.valueOf(bid.amountCents()).equals(lot.amounts().buyNowCents())) {
                 return Optional.empty(); // The sale rejects it and says why.
             }
             if (!lot.hasFixedPrice()) {

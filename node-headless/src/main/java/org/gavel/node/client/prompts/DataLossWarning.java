@@ -25,7 +25,7 @@ public final class DataLossWarning {
     }
 
     private static String beforeRelease(AuctionInfo auction) {
-        List<String> missing = auction.copies().missing();
+        List<String> missing = auction.nodes().copies().missing();
         boolean one = missing.size() == 1;
         return notice(auction) + knownBids(auction) + auction.auctionId() + " and all its bids will be void. If "
                 + named(missing) + (one ? " is" : " are")
@@ -42,7 +42,7 @@ public final class DataLossWarning {
     /** Describes the auctions that wait for this node's replica. The text is empty or begins with a space. */
     public static String copiesAwaited(String node, List<AuctionInfo> auctions) {
         return auctions.stream()
-                .filter(a -> a.standsStill() && a.copies().missing().contains(node))
+                .filter(a -> a.standsStill() && a.nodes().copies().missing().contains(node))
                 .map(a -> " " + notice(a) + knownBids(a) + "The auction is waiting for the replica on " + node
                         + ", which may be lost with that node.")
                 .collect(Collectors.joining());
@@ -53,24 +53,27 @@ public final class DataLossWarning {
     }
 
     private static String knownBids(AuctionInfo auction) {
-        if (auction.copies().here() == 0 && !auction.isReported()) {
+        if (auction.nodes().copies().here() == 0 && !auction.isReported()) {
             return "The reachable nodes do not know its bids. ";
         }
         String unconfirmed = auction.unconfirmedSentence("");
-        if (auction.bids() == 0 && !unconfirmed.isEmpty()) {
+        if (auction.bidding().bids() == 0 && !unconfirmed.isEmpty()) {
             return unconfirmed + " There may be later ones. ";
         }
-        String bids = auction.bids() == 0
+        String bids = auction.bidding().bids() == 0
                 ? "no bid"
-                : auction.bids() == 1
+                : auction.bidding().bids() == 1
                         ? "1 bid, " + highest(auction)
-                        : auction.bids() + " bids, the highest " + highest(auction);
+                        : auction.bidding().bids() + " bids, the highest " + highest(auction);
         return "The reachable replicas hold " + bids
                 + (unconfirmed.isEmpty() ? "; there" : ". " + unconfirmed + " There") + " may be later ones. ";
     }
 
     private static String highest(AuctionInfo auction) {
-        return Money.format(auction.priceCents()) + (auction.leader() == null ? "" : " by " + auction.leader());
+        return Money.format(auction.bidding().priceCents())
+                + (auction.bidding().leader() == null
+                        ? ""
+                        : " by " + auction.bidding().leader());
     }
 
     private static String named(List<String> names) {

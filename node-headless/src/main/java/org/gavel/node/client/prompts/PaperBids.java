@@ -223,7 +223,7 @@ public record PaperBids(List<Line> lines) {
                 number,
                 row,
                 lot,
-                Optional.ofNullable(sale.closingTerms().get(lot.lot())),
+                Optional.ofNullable(sale.secrets().closingTerms().get(lot.lot())),
                 paddle,
                 cents,
                 recorded.contains(row, paddle, cents));

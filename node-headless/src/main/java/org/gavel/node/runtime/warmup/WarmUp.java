@@ -99,7 +99,7 @@ public final class WarmUp {
         AuctionClient bidder = client(2);
         for (Consumer<SimulatedHost> failure : FAILURES) {
             bid(bidder, auctionId);
-            String auctioneer = await(seller.status()).auctions().get(0).active();
+            String auctioneer = await(seller.status()).auctions().get(0).nodes().active();
             for (int n = 0; n < NODES; n++) {
                 if (nodes.get(n).self().uid().toString().equals(auctioneer)) {
                     failure.accept(hosts.get(n));
@@ -122,7 +122,10 @@ public final class WarmUp {
                 NodeSettings.FOUNDERS,
                 0,
                 false,
-                true);
+                true,
+                true,
+                null,
+                false);
         ServerNode node = new ServerNode(settings, host, ItemCatalogue.samples().items(), refusal -> {});
         host.start(node.receiver());
         host.execute(node::start);

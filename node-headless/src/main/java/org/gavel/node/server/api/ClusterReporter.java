@@ -12,10 +12,14 @@ import java.util.Optional;
 import org.gavel.node.server.auction.MachineRisks;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.DirectoryEntry;
+import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionInfo.Bidding;
+import org.gavel.protocol.client.AuctionInfo.Nodes;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.ClusterStatus;
@@ -112,7 +116,7 @@ final class ClusterReporter {
                 member.uid().toString(),
                 name,
                 context.links().current(member).address().toString(),
-                role(member, auction).word(),
+                role(member, auction),
                 auction == null ? null : auction.auctionId(),
                 member.incarnation(),
                 context.isSelf(member) ? 0 : context.health().lastHeardAgoMs(member.uid()),
@@ -296,120 +300,112 @@ final class ClusterReporter {
     }
 
     AuctionInfo auction(DirectoryEntry auction) {
-        SaleTerms sale = auction.assignment().item().sale();
-        AuctionInfo info = info(auction);
-        info = info.withDetails(
-                auction.stage().isOver() ? null : isReported(auction, info),
-                auction.assignment().currency());
-        return sale == null
-                ? withBuyNow(info, auction)
-                : info.withWay(sale.way().word());
-    }
-
-    /** Zeros are true only if the auctioneer of an opened auction has reported them, as it does for a new sale. */
-    private boolean isReported(DirectoryEntry auction, AuctionInfo info) {
-        AuctionMessage.ActiveReport report = replicas.auctioneerReport(auction);
-        return info.isReported()
-                || report != null && !info.standsStill() && AuctionStatus.of(report.state()) != AuctionStatus.PENDING;
-    }
-
-    /** Adds the buy-now price, once the auction's nodes have reported bids that leave it on offer. */
-    private static AuctionInfo withBuyNow(AuctionInfo info, DirectoryEntry auction) {
-        return auction.stage().isOver() || !info.isReported()
-                ? info
-                : info.withBuyNow(
-                        PriceRules.of(auction.assignment().item()).buyNowOffer(info.bids(), info.priceCents()));
-    }
-
-    private AuctionInfo info(DirectoryEntry auction) {
         if (auction.stage().isOver()) {
-            Outcome result = result(auction);
-            return new AuctionInfo(
-                    auction.auctionId(),
-                    auction.assignment().group(),
-                    auction.itemId(),
-                    title(auction),
-                    auction.stage().word(),
-                    null,
-                    List.of(),
-                    result == null ? 0 : result.standing().priceCents(),
-                    result == null || result.winnerName().isEmpty() ? null : result.winnerName(),
-                    result == null ? 0 : result.standing().bids(),
-                    0,
-                    result == null || result.sold() || result.reason().isEmpty()
-                            ? null
-                            : result.why().withoutReserve().sentence(),
-                    null,
-                    result == null || !result.sold() ? null : result.winner().toString());
+            return ended(auction);
         }
         NodeRef auctioneer = auctioneerOf(auction);
+        String active = auctioneer == null ? null : auctioneer.uid().toString();
         List<String> followers = followers(auction, auctioneer);
         Optional<ReplicaReports.Pause> pause = pauseOf(auction);
         if (pause.isPresent()) {
-            return pausedInfo(auction, auctioneer, followers, pause.get());
+            return paused(auction, new Nodes(active, followers, copies(auction, pause.get())), pause.get());
         }
         AuctionMessage.ActiveReport report = replicas.auctioneerReport(auction);
-        String state = auctioneer == null
-                ? AuctionStatus.ELECTING.word()
-                : report == null ? AuctionStatus.RUNNING.word() : report.state();
+        AuctionStatus reported = report == null ? AuctionStatus.RUNNING : AuctionStatus.of(report.state());
+        Bidding bidding = report == null
+                ? Bidding.UNREPORTED
+                : bidding(
+                        auction,
+                        new Standing(report.priceCents(), report.leader(), report.leaderName(), 0, report.bids(), 0),
+                        report.endsInMs(),
+                        reported != AuctionStatus.PENDING);
         String notice = auctioneer != null && !context.policy().keepsSilentVoters() && followers.size() < 2
                 ? "no fault tolerance: " + (followers.isEmpty() ? "no followers" : "only 1 follower")
                 : null;
-        return new AuctionInfo(
-                auction.auctionId(),
-                auction.assignment().group(),
-                auction.itemId(),
-                title(auction),
-                state,
-                auctioneer == null ? null : auctioneer.uid().toString(),
-                followers,
-                report == null ? 0 : report.priceCents(),
-                report == null || report.leaderName().isEmpty() ? null : report.leaderName(),
-                report == null ? 0 : report.bids(),
-                report == null ? 0 : report.endsInMs(),
-                notice,
-                null,
-                null,
-                null,
-                null,
-                report == null || report.leader().isNobody()
-                        ? null
-                        : report.leader().toString());
+        AuctionStatus status = auctioneer == null ? AuctionStatus.ELECTING : reported;
+        return info(auction, status, new Nodes(active, followers, null), bidding, notice);
+    }
+
+    private AuctionInfo ended(DirectoryEntry auction) {
+        Outcome result = result(auction);
+        Bidding bidding = result == null
+                ? new Bidding(0, null, null, 0, 0, null, null, null)
+                : new Bidding(
+                        result.standing().priceCents(),
+                        result.winnerName().isEmpty() ? null : result.winnerName(),
+                        null,
+                        result.standing().bids(),
+                        0,
+                        null,
+                        result.sold() ? result.winner().toString() : null,
+                        null);
+        String notice = result == null || result.sold() || result.reason().isEmpty()
+                ? null
+                : result.why().withoutReserve().sentence();
+        AuctionStatus status = AuctionStatus.of(auction.stage().word());
+        return info(auction, status, new Nodes(null, List.of(), null), bidding, notice);
     }
 
     /** Describes a paused auction as its reachable replicas report it. */
-    private AuctionInfo pausedInfo(
-            DirectoryEntry auction, NodeRef auctioneer, List<String> followers, ReplicaReports.Pause pause) {
-        GroupAccount account = pause.account();
+    private AuctionInfo paused(DirectoryEntry auction, Nodes nodes, ReplicaReports.Pause pause) {
         AuctionMessage.CopyReport report = pause.bids().committed();
+        Standing standing =
+                new Standing(report.priceCents(), report.leader(), report.leaderName(), 0, report.bids(), 0);
+        Bidding bidding = bidding(auction, standing, report.leftMs(), false);
+        AuctionStatus status = nodes.active() == null ? AuctionStatus.ELECTING : AuctionStatus.PAUSED;
+        return info(auction, status, nodes, bidding, AccountWords.notice(pause.account()));
+    }
+
+    private AuctionInfo.Copies copies(DirectoryEntry auction, ReplicaReports.Pause pause) {
         SaleTerms sale = auction.assignment().item().sale();
         String currency = sale != null
                 ? sale.currency()
                 : Objects.requireNonNullElse(auction.assignment().currency(), "");
-        AuctionInfo.Copies copies = new AuctionInfo.Copies(
-                account.present().size(),
+        return new AuctionInfo.Copies(
+                pause.account().present().size(),
                 pause.voters(),
                 names(pause.missing()),
-                account.state() == GroupState.UNKNOWN,
+                pause.account().state() == GroupState.UNKNOWN,
                 pause.bids().unconfirmed(currency));
+    }
+
+    /**
+     * Describes the bidding of an auction that is not over.
+     *
+     * @param areZerosTrue whether the auctioneer of an opened auction has sent the report, which is all zeros for a new
+     *     sale
+     */
+    private static Bidding bidding(DirectoryEntry auction, Standing standing, long endsInMs, boolean areZerosTrue) {
+        Item item = auction.assignment().item();
+        boolean isReported = areZerosTrue || standing.bids() > 0 || standing.priceCents() > 0 || endsInMs > 0;
+        boolean isSingle = item.sale() == null;
+        long buyNowCents =
+                isSingle && isReported ? PriceRules.of(item).buyNowOffer(standing.bids(), standing.priceCents()) : 0;
+        return new Bidding(
+                standing.priceCents(),
+                standing.leaderName().isEmpty() ? null : standing.leaderName(),
+                isSingle && !standing.leader().isNobody() ? standing.leader().toString() : null,
+                standing.bids(),
+                endsInMs,
+                buyNowCents == 0 ? null : buyNowCents,
+                null,
+                isReported);
+    }
+
+    private AuctionInfo info(
+            DirectoryEntry auction, AuctionStatus status, Nodes nodes, Bidding bidding, String notice) {
+        SaleTerms sale = auction.assignment().item().sale();
         return new AuctionInfo(
                 auction.auctionId(),
                 auction.assignment().group(),
                 auction.itemId(),
                 title(auction),
-                (auctioneer == null ? AuctionStatus.ELECTING : AuctionStatus.PAUSED).word(),
-                auctioneer == null ? null : auctioneer.uid().toString(),
-                followers,
-                report.priceCents(),
-                report.leaderName().isEmpty() ? null : report.leaderName(),
-                report.bids(),
-                report.leftMs(),
-                AccountWords.notice(account),
-                copies,
-                null,
-                null,
-                null,
-                report.leader().isNobody() ? null : report.leader().toString());
+                status,
+                nodes,
+                bidding,
+                notice,
+                sale == null ? null : sale.way(),
+                sale == null ? auction.assignment().currency() : null);
     }
 
     private List<String> followers(DirectoryEntry auction, NodeRef auctioneer) {

@@ -20,6 +20,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.LogTail;
 import org.gavel.protocol.monitor.Accounting;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.monitor.MonitorJson;
@@ -177,6 +178,8 @@ public final class ReplicaReports {
                         report.content.bids(),
                         report.content.leftMs(),
                         "running",
+                        List.of(),
+                        "",
                         List.of()))
                 .orElse(null);
     }
@@ -257,7 +260,7 @@ public final class ReplicaReports {
                 context::isSelf);
         return new Received(
                 context.self(),
-                new AuctionMessage.CopyReport(auction.auctionId(), "", 0, "", 0, 0, ""),
+                new AuctionMessage.CopyReport(auction.auctionId(), "", 0, "", 0, 0, "", Uid.NOBODY, LogTail.NONE),
                 new GroupReport(GroupReport.State.LEADERLESS, Uid.NOBODY, 0, 0, replicas),
                 context.host().nowMs());
     }

@@ -84,7 +84,7 @@ final class BidTrace {
                             ? null
                             : new TracedCommit.HighBid(standing.leaderName(), standing.priceCents()));
             context.host()
-                    .trace(new TraceEvent(
+                    .trace(TraceEvent.of(
                                     context.host().wallClockMs(),
                                     context.self().uid(),
                                     "replication",
@@ -159,7 +159,7 @@ final class BidTrace {
     private void emit(
             String protocol, TraceKind kind, String text, Uid subject, Sender sender, long messageNumber, long index) {
         context.host()
-                .trace(new TraceEvent(
+                .trace(TraceEvent.ofMessage(
                                 context.host().wallClockMs(),
                                 context.self().uid(),
                                 protocol,

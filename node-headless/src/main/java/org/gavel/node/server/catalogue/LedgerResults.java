@@ -65,7 +65,7 @@ public final class LedgerResults {
         SaleResult.Lot lot = end.sold()
                 ? SaleResult.Lot.sold(auction.itemId(), "", "", bid, null, 0)
                 : SaleResult.Lot.notSold(auction.itemId(), "", "", SaleResult.State.UNSOLD, "");
-        return new SaleResult(auction.auctionId(), "", "", 0, true, true, List.of(), List.of(lot));
+        return new SaleResult(auction.auctionId(), "", "", 0, true, true, List.of(), List.of(lot), false);
     }
 
     /** A guest may have bid under several IDs, so the one that won stays as long as the buyer does. */

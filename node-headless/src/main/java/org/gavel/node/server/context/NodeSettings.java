@@ -2,7 +2,6 @@ package org.gavel.node.server.context;
 
 import org.gavel.protocol.context.MembershipPolicy;
 import org.gavel.protocol.context.RingSettings;
-import org.gavel.protocol.heartbeat.HeartbeatSettings;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 
@@ -30,12 +29,6 @@ public record NodeSettings(String cluster, Uid uid, long incarnation, String nam
     public static final long HEARTBEAT_MS = RingSettings.HEARTBEAT_MS;
     public static final int MIN_FOLLOWERS = 2;
     public static final int FOUNDERS = 3;
-
-    /** Creates the settings of a node that may bootstrap a ring and belongs to no hosted event. */
-    public NodeSettings(String cluster, Uid uid, long incarnation, String name, ProcessIdentity process, long heartbeatMs,
-                        int minFollowers, int founders, long extendWindowMs, boolean allowFaults, boolean crashHints) {
-        this(cluster, uid, incarnation, name, process, heartbeatMs, minFollowers, founders, extendWindowMs, allowFaults, crashHints, true, null, false);
-    }
 
     /** Returns the settings that the protocol stack needs. */
     public RingSettings ring() {

@@ -162,7 +162,7 @@ public final class OwnCopy {
                         self.uid().toString(),
                         self.name(),
                         self.address().toString(),
-                        "",
+                        null,
                         null,
                         self.incarnation(),
                         0,

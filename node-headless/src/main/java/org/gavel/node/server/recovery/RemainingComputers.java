@@ -6,6 +6,7 @@ import org.gavel.protocol.client.Continuation;
 import org.gavel.protocol.client.CopyStatus;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.Departure;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventProfile;
 
@@ -47,7 +48,8 @@ final class RemainingComputers {
                             ? listed.map(Computer::id).orElse(copy.nodeId())
                             : Uid.parseHex(copy.computer()),
                     listed.map(Computer::platform).orElse(Computer.Platform.current()),
-                    List.of(copy.nodeId())));
+                    List.of(copy.nodeId()),
+                    Departure.NONE));
         }
     }
 

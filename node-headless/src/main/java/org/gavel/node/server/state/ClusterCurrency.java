@@ -144,6 +144,7 @@ public record ClusterCurrency(RingState ring) {
         return new Change.Charge(
                 charge.guest(),
                 charge.title(),
-                new Amount(charge.amount().cents(), stated().isEmpty() ? given : currency));
+                new Amount(charge.amount().cents(), stated().isEmpty() ? given : currency),
+                true);
     }
 }

@@ -128,7 +128,7 @@ final class BenchGroup implements AutoCloseable {
         SaleTerms terms = new SaleTerms(way, AUCTION_MS, 0, 0, 0, "", Steps.USUAL);
         String sale = Waiting.on(operator.startSale(SaleRequest.of(way.word(), "A sale of " + lots, terms))).auctionId();
         say(sale, SaleWord.lots(IntStream.rangeClosed(1, lots)
-            .mapToObj(lot -> new SaleLot(Integer.toString(lot), LotTexts.of("Thing number " + lot, "as good as new, the box is missing"), LOT_CENTS, LOT_CENTS, 0, 0)).toList()));
+            .mapToObj(lot -> SaleLot.takingBids(Integer.toString(lot), LotTexts.of("Thing number " + lot, "as good as new, the box is missing"), LOT_CENTS, LOT_CENTS, 0, 0)).toList()));
         say(sale, SaleWord.begin());
         awaitWhole(sale);
         return sale;
@@ -154,14 +154,14 @@ final class BenchGroup implements AutoCloseable {
     /** Waits until the auction is 1 + 3, and gives its active. */
     Uid awaitWhole(String auctionId) throws InterruptedException {
         ClusterStatus status = awaitStatus(READY_MS, "a group of an auctioneer and 3 followers", s -> auction(s, auctionId)
-            .filter(a -> a.active() != null && a.followersOrNone().size() == 3).isPresent());
-        return Uid.parseHex(auction(status, auctionId).orElseThrow().active());
+            .filter(a -> a.nodes().active() != null && a.nodes().followers().size() == 3).isPresent());
+        return Uid.parseHex(auction(status, auctionId).orElseThrow().nodes().active());
     }
 
     /** The active other than this one, if the INM knows it by now. */
     boolean hasOtherActive(String auctionId, Uid killed) throws InterruptedException {
         try {
-            return auction(Waiting.on(operator.status()), auctionId).filter(a -> a.active() != null && !a.active().equals(killed.toString())).isPresent();
+            return auction(Waiting.on(operator.status()), auctionId).filter(a -> a.nodes().active() != null && !a.nodes().active().equals(killed.toString())).isPresent();
         } catch (ClientException e) {
             // No answer is an answer: not yet.
             return false;

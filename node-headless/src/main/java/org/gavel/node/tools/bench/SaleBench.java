@@ -87,7 +87,7 @@ final class SaleBench {
             if (sale.lots().size() == LIVE_LOTS) {
                 complete.countDown();
             }
-            if (lot != null && lot.equals(sale.front())) {
+            if (lot != null && lot.equals(sale.position().front())) {
                 lot = null;
                 seen.countDown();
             }

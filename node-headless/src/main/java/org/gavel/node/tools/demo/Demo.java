@@ -32,8 +32,10 @@ import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.wire.Worded;
 
 /** The demonstration, from the first process to the verdict. */
 final class Demo implements AutoCloseable {
@@ -185,8 +187,8 @@ final class Demo implements AutoCloseable {
         long deadlineMs = sinceStartMs() + RESTORE_MS;
         while (sinceStartMs() < deadlineMs) {
             AuctionInfo info = info(auction).orElse(null);
-            if (info != null && info.followersOrNone().size() >= followers && info.active() != null) {
-                report.notice("the auctioneer has " + info.followersOrNone().size() + (followers == 3 ? " followers again" : " followers; no idle node is left to add"));
+            if (info != null && info.nodes().followers().size() >= followers && info.nodes().active() != null) {
+                report.notice("the auctioneer has " + info.nodes().followers().size() + (followers == 3 ? " followers again" : " followers; no idle node is left to add"));
                 return;
             }
             cluster.await(c -> false, TRACES_MS);
@@ -241,7 +243,7 @@ final class Demo implements AutoCloseable {
 
     private Moment kill(NodeStatus node) throws InterruptedException {
         LocalNode process = processes.byUid(Uid.parseHex(node.uid())).orElseThrow(() -> new NodeFailedException(node.name() + " exited unexpectedly", null));
-        report.killing(new NodeInfo(node.uid(), node.name(), node.address(), node.role(), node.auctionId(), node.incarnation(), 0));
+        report.killing(new NodeInfo(node.uid(), node.name(), node.address(), Worded.of(Duty.class, node.role()), node.auctionId(), node.incarnation(), 0, null));
         Moment moment = new Moment(System.nanoTime(), System.currentTimeMillis());
         process.kill();
         process.awaitEnd(TAKE_OVER_MS);

@@ -46,7 +46,7 @@ final class JsonReport implements DemoReport {
 
     @Override
     public void killing(NodeInfo node) {
-        line("kill", "node", node.name(), "uid", node.uid(), "role", node.role());
+        line("kill", "node", node.name(), "uid", node.uid(), "role", node.role().word());
     }
 
     @Override

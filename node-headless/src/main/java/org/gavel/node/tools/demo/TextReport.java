@@ -9,6 +9,7 @@ import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.money.Money;
+import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.trace.TraceKind;
 
 /** For people: short paragraphs, a line a fact. */
@@ -54,10 +55,10 @@ final class TextReport implements DemoReport {
         }
     }
 
-    private String paintRole(String role, String text) {
+    private String paintRole(Duty role, String text) {
         return switch (role) {
-            case "inm", "active" -> ink.accent(text);
-            case "idle" -> ink.faint(text);
+            case INM, ACTIVE -> ink.accent(text);
+            case IDLE -> ink.faint(text);
             default -> text;
         };
     }
@@ -77,7 +78,7 @@ final class TextReport implements DemoReport {
     @Override
     public void killing(NodeInfo node) {
         explained = false;
-        title("kill -9 " + node.name() + " (" + shortUid(node.uid()) + "), " + ("inm".equals(node.role()) ? "the manager (INM)" : "the " + ("active".equals(node.role()) ? "auctioneer" : node.role()) + " of " + node.auctionId()));
+        title("kill -9 " + node.name() + " (" + shortUid(node.uid()) + "), " + (node.role() == Duty.INM ? "the manager (INM)" : "the " + (node.role() == Duty.ACTIVE ? "auctioneer" : node.role()) + " of " + node.auctionId()));
     }
 
     @Override

@@ -106,7 +106,7 @@ public final class InferredElections {
 
     /** Builds the event that the leader itself would have reported. */
     private static TraceEvent serving(TraceEvent led) {
-        return new TraceEvent(
+        return TraceEvent.of(
                         led.atMs(),
                         led.subject(),
                         "replication",
@@ -204,7 +204,8 @@ public final class InferredElections {
                         first(sinceTerm, TraceKind.TAKE_OVER_FAILED).isPresent()),
                 Succession.Phases.NONE,
                 serving.atMs() - sinceMs,
-                occasion(own, sinceTerm));
+                occasion(own, sinceTerm),
+                null);
         return withMembersOf(nomination, report).with(record, 0);
     }
 
@@ -216,7 +217,16 @@ public final class InferredElections {
         TraceEvent.Facts own = report.facts();
         TraceEvent.Facts listed = nomination.event().facts();
         return report.with(new TraceEvent.Facts(
-                own.log(), own.epoch(), own.index(), nomination.members(Part.CANDIDATE), listed.relays(), null));
+                own.log(),
+                own.epoch(),
+                own.index(),
+                nomination.members(Part.CANDIDATE),
+                listed.relays(),
+                null,
+                null,
+                null,
+                null,
+                0));
     }
 
     /** A leader reports its request for a new epoch under the old one, so that event is selected by its time. */

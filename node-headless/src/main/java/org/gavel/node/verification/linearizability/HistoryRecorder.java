@@ -18,6 +18,7 @@ import org.gavel.node.verification.linearizability.HistoryEvent.Type;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.ReasonCode;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
@@ -218,7 +219,7 @@ public final class HistoryRecorder implements Closeable {
     /** A client that listens is shown a sale: once it is over, that is how each lot ended. */
     public synchronized void heard(Call result, SaleInfo sale) {
         sale.lots().stream().filter(lot -> lot.hasFixedPrice() && lot.fixedPrice().uncorrected() != null).forEach(lot -> amended(sale.saleId(), lot.lot()));
-        if (sale.state().equals("finished") && !result.lotsTold.getAndSet(true)) {
+        if (sale.phase() == SalePhase.FINISHED && !result.lotsTold.getAndSet(true)) {
             SaleLines.results(sale).forEach((lot, end) -> write(result.process + "/" + SaleArguments.key(lot), Type.OK, Op.RESULT, SaleLines.auction(result.auction, lot), result.client,
                 end.toJson(Op.RESULT)));
         }

@@ -17,11 +17,6 @@ import org.gavel.protocol.identity.Uid;
 record Operation(String process, Op op, Uid client, long amountCents, Answer answer, int invokedAt, int returnedAt, SaleArguments sale) {
     static final int NEVER = Integer.MAX_VALUE;
 
-    /** On an auction of one item. */
-    Operation(String process, Op op, Uid client, long amountCents, Answer answer, int invokedAt, int returnedAt) {
-        this(process, op, client, amountCents, answer, invokedAt, returnedAt, null);
-    }
-
     /** The same by another client. */
     Operation by(Uid other) {
         return new Operation(process, op, other, amountCents, answer, invokedAt, returnedAt, sale);
@@ -29,7 +24,7 @@ record Operation(String process, Op op, Uid client, long amountCents, Answer ans
 
     /** The auctioneer's own: the end of the auction's time. */
     static Operation end() {
-        return new Operation("", Op.END, Uid.NOBODY, 0, null, 0, NEVER);
+        return new Operation("", Op.END, Uid.NOBODY, 0, null, 0, NEVER, null);
     }
 
     boolean isAnswered() {

@@ -120,7 +120,7 @@ final class SaleLines {
                             lot.bids() == 0 ? Answer.ABSENT : lot.priceCents(),
                             Answer.ABSENT,
                             lot.hasFixedPrice() ? lot.fixedPrice().sold() : lot.bids(),
-                            lot.isSold() ? uid(lot.leader()) : Uid.NOBODY,
+                            lot.isSold() ? uid(lot.highBidder().id()) : Uid.NOBODY,
                             lot.isSold(),
                             false));
         }

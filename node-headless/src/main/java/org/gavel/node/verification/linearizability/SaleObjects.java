@@ -201,7 +201,8 @@ final class SaleObjects {
                                 false,
                                 answer.cancelled()),
                         o.invokedAt(),
-                        o.returnedAt());
+                        o.returnedAt(),
+                        null);
     }
 
     /** Returns false for a rejected clerk command, because the reasons for those are not checked. */

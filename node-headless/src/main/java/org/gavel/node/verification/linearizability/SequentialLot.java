@@ -76,7 +76,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
 
     /** The search expects operations in the order of their calls, so all of the clock's are called at the start. */
     private static Operation ofClock(Op op) {
-        return new Operation("", op, Uid.NOBODY, 0, null, 0, Operation.NEVER);
+        return new Operation("", op, Uid.NOBODY, 0, null, 0, Operation.NEVER, null);
     }
 
     @Override

@@ -128,7 +128,7 @@ final class ScenarioRecorder {
             return;
         }
         long group = node.inside().auctionNumber();
-        onTrace(new TraceEvent(
+        onTrace(TraceEvent.of(
                         monitorHost.wallClockMs(), node.uid(), "auction", kind.word(), group, Uid.NOBODY, sentence)
                 .with(group, epoch, index, null)
                 .atLogicalTime(node.host().logicalClock().now()));

@@ -27,9 +27,4 @@ public record Operation(long id, String process, Kind kind, String auctionId, lo
         /** A word to such a sale. */
         SAY
     }
-
-    /** To an auction of one item. */
-    public Operation(long id, String process, Kind kind, String auctionId, long amountCents, String note, long invokedNs) {
-        this(id, process, kind, auctionId, amountCents, note, invokedNs, null);
-    }
 }

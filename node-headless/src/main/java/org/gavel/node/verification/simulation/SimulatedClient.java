@@ -125,7 +125,7 @@ public final class SimulatedClient {
     }
 
     private <T> CompletableFuture<T> observed(Operation.Kind kind, String auctionId, long amountCents, String note, Call<T> call) {
-        return observed(new Operation(world.nextOperation(), name, kind, auctionId, amountCents, note, world.nowNs()), call);
+        return observed(new Operation(world.nextOperation(), name, kind, auctionId, amountCents, note, world.nowNs(), null), call);
     }
 
     private <T> CompletableFuture<T> observed(Operation operation, Call<T> call) {

@@ -174,7 +174,9 @@ final class FollowedSale implements RelayListener {
 
     private void noteOwners(LotInfo lot) {
         ownLots.setPurchases(lot.lot(), lot.hasFixedPrice() ? lot.fixedPrice().purchases() : List.of());
-        Uid bidder = lot.leader() == null ? null : Uid.parseHex(lot.leader());
+        Uid bidder = lot.highBidder().isNobody()
+                ? null
+                : Uid.parseHex(lot.highBidder().id());
         ownLots.setHighBidder(
                 lot.lot(), bidder, lot.isOpen() && bidder != null ? relay.maximumOf(bidder, lot.lot()) : 0);
     }
@@ -184,27 +186,24 @@ final class FollowedSale implements RelayListener {
         if (listed.isSale() || !lot.title().isEmpty()) {
             return lot;
         }
-        int paddle = lot.leader() == null
+        int paddle = lot.highBidder().isNobody()
                 ? 0
                 : directory
-                        .guest(Uid.parseHex(lot.leader()))
+                        .guest(Uid.parseHex(lot.highBidder().id()))
                         .map(WebGuest::paddle)
                         .orElse(0);
         return new LotInfo(
                 lot.lot(),
                 LotTexts.of(listed.title(), null),
-                lot.state(),
+                lot.phase(),
                 lot.reserveMet(),
                 lot.priceCents(),
                 0,
                 lot.bids(),
-                lot.leader(),
-                lot.leaderName(),
-                paddle,
-                0,
-                0,
+                new LotInfo.HighBidder(lot.highBidder().id(), lot.highBidder().name(), paddle),
                 null,
-                lot.soldAtMs(),
+                new LotInfo.Timing(0, 0, lot.timing().soldAtMs()),
+                LotInfo.Amounts.NONE,
                 null,
                 null);
     }

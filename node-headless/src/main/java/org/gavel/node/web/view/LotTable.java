@@ -155,18 +155,18 @@ final class LotTable {
 
     private static LotView.Status status(LotInfo lot) {
         return new LotView.Status(
-                lot.state(),
+                lot.phase().word(),
                 lot.priceCents(),
                 lot.minimumCents(),
                 lot.bids(),
-                lot.paddle(),
-                lot.calls(),
-                lot.endsAtMs(),
-                lot.soldAtMs(),
+                lot.highBidder().paddle(),
+                lot.timing().calls(),
+                lot.timing().endsAtMs(),
+                lot.timing().soldAtMs(),
                 lot.isOpen() ? BidConfirmation.confirmAboveCents(lot.minimumCents()) : 0,
                 lot.reserveMet(),
-                lot.leaderName(),
-                lot.buyNowCents(),
+                lot.highBidder().name(),
+                lot.amounts().buyNowCents(),
                 lot.hasFixedPrice()
                         ? new LotView.FixedPrice(
                                 lot.fixedPrice().priceCents(),

@@ -2,6 +2,7 @@ package org.gavel.node.catalogue.lots;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.io.IOException;
 import java.io.OutputStream;
@@ -45,7 +46,8 @@ class FixedPriceColumnTest {
         List<Lot> lots = read(String.join(",", "Item,Start", price, quantity, value) + "~Kite,8,,,20~Dinner,,25,10,15")
                 .lots();
 
-        assertThat(lots.get(0).toSell()).isEqualTo(new SaleLot("1", "Kite", "", 8_00, 0, 0, "", "").withValue(20_00));
+        assertThat(lots.get(0).toSell())
+                .isEqualTo(aLot("1", "Kite").start(8_00).build().withValue(20_00));
         assertThat(lots.get(1).toSell())
                 .isEqualTo(SaleLot.atFixedPrice("2", LotTexts.of("Dinner", null), 25_00, 10)
                         .withValue(15_00));

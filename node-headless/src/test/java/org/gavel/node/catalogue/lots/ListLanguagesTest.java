@@ -159,7 +159,8 @@ class ListLanguagesTest {
     void shouldGiveGuestsTheirPaddlesAgainInEitherSpelling() throws Exception {
         List<Bidder> known = List.of(
                 Bidder.inTheRoom("a", 7, "O'X"), Bidder.inTheRoom("a", 8, "O’X"), Bidder.inTheRoom("a", 9, "D'Y"));
-        Ledger ledger = Ledger.of(List.of(new SaleResult("a", "A", "", 0, false, false, known, List.of())), List.of());
+        Ledger ledger =
+                Ledger.of(List.of(new SaleResult("a", "A", "", 0, false, false, known, List.of(), false)), List.of());
 
         assertThat(LotsFile.readGuests(file("Name\nO’X\nD’Y\nO'X"), LotsFile.Hints.NONE)
                         .numbered(ledger, GuestContacts.NONE)

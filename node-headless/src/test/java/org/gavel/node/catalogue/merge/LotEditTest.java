@@ -2,6 +2,7 @@ package org.gavel.node.catalogue.merge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -77,8 +78,13 @@ class LotEditTest {
 
     @Test
     void shouldReadAmountsAsTypedAndShowThemOnlyToClerks() {
-        assertThat(await(ben.sale(SALE)).listed()).isEmpty();
-        assertThat(read(ben).listed()).containsExactly(new SaleLot("1", "Quilt", "", 12_50, 5_00, 1_250_00, "", ""));
+        assertThat(await(ben.sale(SALE)).secrets().listed()).isEmpty();
+        assertThat(read(ben).secrets().listed())
+                .containsExactly(aLot("1", "Quilt")
+                        .start(12_50)
+                        .increment(5_00)
+                        .reserve(1_250_00)
+                        .build());
     }
 
     @Test
@@ -86,7 +92,9 @@ class LotEditTest {
         save(clara, edit(quilt, Map.of(LotPart.RESERVE, "")));
         save(ben, edit(quilt, Map.of(LotPart.TITLE, "Blue quilt", LotPart.RESERVE, "1250")));
 
-        assertThat(read(clara).listed()).containsExactly(new SaleLot("1", "Blue quilt", "", 12_50, 5_00, 0, "", ""));
+        assertThat(read(clara).secrets().listed())
+                .containsExactly(
+                        aLot("1", "Blue quilt").start(12_50).increment(5_00).build());
     }
 
     @Test
@@ -125,6 +133,6 @@ class LotEditTest {
                 AmountNotation.TERMINAL);
 
         assertThat(save(ben, tickets)).isEqualTo(save(ben, tickets));
-        assertThat(read(clara).listed()).extracting(SaleLot::quantity).containsExactly(0, 40);
+        assertThat(read(clara).secrets().listed()).extracting(SaleLot::quantity).containsExactly(0, 40);
     }
 }

@@ -1,6 +1,8 @@
 package org.gavel.node.catalogue.merge;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.LotInfoBuilder.aLotInfo;
+import static org.gavel.protocol.client.SaleInfoBuilder.aSale;
 
 import java.util.List;
 import java.util.Map;
@@ -9,11 +11,14 @@ import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.lots.Reading;
 import org.gavel.node.catalogue.merge.LotChange.Kind;
 import org.gavel.protocol.auction.LotField;
+import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.money.Money;
+import org.gavel.protocol.wire.Worded;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,7 +26,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Plans merges in which a bid could end up on a different thing. */
 class MergePlanTest {
     private static LotInfo lot(String number, String title, String seller, String state, int bids) {
-        return new LotInfo(number, title, null, state, null, 500, 0, bids, null, null, 0, 0, 0, seller, null);
+        return aLotInfo(number, LotTexts.of(title, null).with(LotField.SELLER, seller))
+                .phase(Worded.of(LotPhase.class, state))
+                .priceCents(500)
+                .bids(bids)
+                .build();
     }
 
     private static Lot row(String number, String title, String seller) {
@@ -39,8 +48,11 @@ class MergePlanTest {
     }
 
     private static MergePlan plan(Lot row, LotInfo... lots) {
-        SaleInfo sale = new SaleInfo(
-                "sale-1", "Sale", "silent", "running", 1, 0, null, 0, "", List.of(), "", List.of(lots), List.of());
+        SaleInfo sale = aSale("sale-1", "Sale")
+                .way(SaleWay.SILENT)
+                .seq(1)
+                .lots(List.of(lots))
+                .build();
         return MergePlan.of(sale, new LotList(List.of(row), List.of(), Reading.NONE, "", Map.of()), Money::format);
     }
 

@@ -68,7 +68,7 @@ class PartialListTest {
 
     private List<SaleLot> update(String csv) throws Exception {
         await(ClerkCommands.require(clerk, SALE, plan(clerk, csv).command()));
-        return await(clerk.sale(SALE)).listed();
+        return await(clerk.sale(SALE)).secrets().listed();
     }
 
     @Test

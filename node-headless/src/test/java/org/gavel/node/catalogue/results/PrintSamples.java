@@ -1,5 +1,8 @@
 package org.gavel.node.catalogue.results;
 
+import static org.gavel.protocol.client.LotInfoBuilder.aLotInfo;
+import static org.gavel.protocol.client.SaleInfoBuilder.aSale;
+
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,6 +14,7 @@ import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
@@ -76,17 +80,26 @@ record PrintSamples(GuestLanguage words, UnaryOperator<String> typed) {
         List<LotInfo> lots = List.of(
                 lot("12", "Espresso", null),
                 lot("13", "Tombola ".repeat(20), new FixedPriceInfo(500, null, 0, List.of(), List.of())));
-        SaleInfo sale =
-                new SaleInfo("fair-1", title(), "silent", "open", 1, 0, null, 125, "€", List.of(), "", lots, List.of());
+        SaleInfo sale = aSale("fair-1", title())
+                .way(SaleWay.SILENT)
+                .seq(1)
+                .premiumPermille(125)
+                .currency("€")
+                .lots(lots)
+                .build();
         return new LotCards(words, SellerNames.NONE, Optional.of(LINKS), (any, lot) -> photo).html("", List.of(sale));
     }
 
     private LotInfo lot(String number, String title, FixedPriceInfo offer) {
         LotTexts texts = LotTexts.of(typed.apply(title), typed.apply("Lorem ipsum dolor sit amet. ".repeat(12)))
                 .with(LotField.SELLER, typed.apply("Café Central"));
-        return new LotInfo(
-                number, texts, "open", null, 1_000_00, 1_000_00, 0, null, null, 0, 0, 0, null, 0, 2_500_00L, null,
-                1_800_00L, offer);
+        return aLotInfo(number, texts)
+                .priceCents(1_000_00)
+                .minimumCents(1_000_00)
+                .buyNowCents(2_500_00L)
+                .valueCents(1_800_00L)
+                .fixedPrice(offer)
+                .build();
     }
 
     String noBills() {
@@ -103,8 +116,9 @@ record PrintSamples(GuestLanguage words, UnaryOperator<String> typed) {
                         false,
                         true,
                         List.of(),
-                        List.of(sold("fair-1", 1, "Zoë"), sold("fair-1", 2, ""))),
-                new SaleResult("lamp-2", "2", "", 0, true, true, List.of(), List.of(sold("lamp-2", 3, "Noa"))));
+                        List.of(sold("fair-1", 1, "Zoë"), sold("fair-1", 2, "")),
+                        false),
+                new SaleResult("lamp-2", "2", "", 0, true, true, List.of(), List.of(sold("lamp-2", 3, "Noa")), false));
         List<Function<Ledger, Change>> steps = List.of(
                 now -> now.changes().charge(now.guests(1).get(0), typed.apply("Menu"), 12_50, "€"),
                 now -> now.changes().pay(now.guests(1).get(0), PaymentMethod.CASH, 100_00, "€"),

@@ -2,6 +2,7 @@ package org.gavel.node.catalogue.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,6 +18,7 @@ import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.Row;
 import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.view.SaleResults;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Ledger;
@@ -36,21 +38,16 @@ class ResultsTest {
     Path folder;
 
     private static AuctionInfo auction(String item, String state, long priceCents, String winner, String name) {
-        return new AuctionInfo(
-                item + "-1",
-                7,
-                item,
-                "The " + item,
-                state,
-                null,
-                List.of(),
-                priceCents,
-                name,
-                3,
-                0,
-                null,
-                null,
-                winner);
+        return anAuction(item + "-1")
+                .group(7)
+                .itemId(item)
+                .title("The " + item)
+                .status(AuctionStatus.of(state))
+                .priceCents(priceCents)
+                .leader(name)
+                .bids(3)
+                .winner(winner)
+                .build();
     }
 
     private static Ledger evening() {

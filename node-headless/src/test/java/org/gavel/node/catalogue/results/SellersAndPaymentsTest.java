@@ -1,6 +1,8 @@
 package org.gavel.node.catalogue.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.LotInfoBuilder.aLotInfo;
+import static org.gavel.protocol.client.SaleInfoBuilder.aSale;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,7 +19,9 @@ import org.dhatim.fastexcel.reader.ReadingOptions;
 import org.dhatim.fastexcel.reader.Row;
 import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.auction.LotField;
+import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotTexts;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.view.SaleResults;
@@ -40,30 +44,23 @@ class SellersAndPaymentsTest {
 
     private static LotInfo lot(String number, String seller, String category) {
         LotTexts texts = LotTexts.of("Tea", null).with(LotField.SELLER, seller).with(LotField.CATEGORY, category);
-        return new LotInfo(
-                number,
-                texts,
-                "sold",
-                null,
-                500,
-                0,
-                1,
-                IDA.id().toString(),
-                "Ida",
-                7,
-                0,
-                0,
-                null,
-                0,
-                null,
-                null,
-                null,
-                null);
+        return aLotInfo(number, texts)
+                .phase(LotPhase.SOLD)
+                .priceCents(500)
+                .bids(1)
+                .leader(IDA.id().toString())
+                .leaderName("Ida")
+                .paddle(7)
+                .build();
     }
 
     private static SaleInfo sale(LotInfo... lots) {
-        return new SaleInfo(
-                "fair-1", "Fair", "silent", "running", 1, 0, null, 0, "€", List.of(), "", List.of(lots), List.of());
+        return aSale("fair-1", "Fair")
+                .way(SaleWay.SILENT)
+                .seq(1)
+                .currency("€")
+                .lots(List.of(lots))
+                .build();
     }
 
     @ParameterizedTest

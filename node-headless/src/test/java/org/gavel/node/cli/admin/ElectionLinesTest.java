@@ -64,7 +64,7 @@ class ElectionLinesTest {
             null,
             null,
             HigherIds.NONE);
-    private final TraceEvent dead = new TraceEvent(
+    private final TraceEvent dead = TraceEvent.ofMessage(
             AT_MS - 1_500,
             FJORD,
             "heartbeat",
@@ -98,7 +98,7 @@ class ElectionLinesTest {
 
     @Test
     void shouldExplainARecordingWithoutACluster(@TempDir Path folder) throws IOException {
-        TraceEvent serving = new TraceEvent(AT_MS, FJORD, "replication", "serving", Links.RING_GROUP, FJORD, "serves")
+        TraceEvent serving = TraceEvent.of(AT_MS, FJORD, "replication", "serving", Links.RING_GROUP, FJORD, "serves")
                 .with(LAMP, 2, 8, null);
         Path file = Files.writeString(
                 folder.resolve("trace.jsonl"),

@@ -1,6 +1,7 @@
 package org.gavel.node.cli.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -29,6 +30,7 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.Watchers;
 import org.gavel.protocol.trace.TraceEvent;
@@ -84,9 +86,13 @@ class ExplainCommandTest {
     private List<JsonObject> explain(Node manager, String warning) {
         String uid = manager.self.uid().toString();
         NodeInfo member =
-                new NodeInfo(uid, manager.self.name(), manager.self.address().toString(), "inm", null, 1, 0);
-        ClusterStatus status =
-                new ClusterStatus("gavel", "1.1", uid, List.of(member), List.of(), null, null, null, warning);
+                new NodeInfo(uid, manager.self.name(), manager.self.address().toString(), Duty.INM, null, 1, 0, null);
+        ClusterStatus status = aStatus("gavel")
+                .viewId("1.1")
+                .inm(uid)
+                .nodes(List.of(member))
+                .warning(warning)
+                .build();
         program.opener = options -> new WrappedHouse(new RefusingHouse("the test does not expect this call"))
                 .on(HouseCall.ReadStatus.class, call -> CompletableFuture.completedFuture(status));
         int code = program.run("explain", "--json", "--bind", "loopback", "--port", Integer.toString(port));
@@ -117,7 +123,7 @@ class ExplainCommandTest {
             links = new LinkLayer(host, self, "gavel", this::onMessage);
             watchers = new Watchers(host, links, watched -> {});
             host.start(links);
-            TraceEvent serving = new TraceEvent(
+            TraceEvent serving = TraceEvent.of(
                             electedMs + clockErrorMs, uid, "replication", "serving", Links.RING_GROUP, uid, "serves")
                     .with(uid.value(), 1, 1, null);
             host.execute(() -> InferredElections.complete(List.of(serving)).forEach(watchers::offer));
@@ -126,7 +132,7 @@ class ExplainCommandTest {
         private void onMessage(PeerId from, Address address, long group, Message message) {
             NodeRef sender = new NodeRef(from.uid(), from.incarnation(), address, "", ProcessIdentity.UNKNOWN);
             if (message instanceof AuctionMessage.Lookup) {
-                links.broadcast(Links.NODE_GROUP, new Message.Hello(self, ViewId.NONE, 0));
+                links.broadcast(Links.NODE_GROUP, new Message.Hello(self, ViewId.NONE, 0, false));
             } else if (message instanceof Message.Subscribe subscribe) {
                 watchers.subscribe(sender, subscribe);
                 watchers.publish(new NodeStatus(

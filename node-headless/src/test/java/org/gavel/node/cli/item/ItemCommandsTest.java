@@ -88,13 +88,13 @@ class ItemCommandsTest {
         assertThat(succeed("item add Oak table --start-price 80 --increment 2 --reserve 90 --description Old"))
                 .containsExactly("added oak-table from 80.00 in steps of 2.00; 'start oak-table' auctions it");
         assertThat(list("--search OAK").items())
-                .containsExactly(new ItemInfo("oak-table", "Oak table", "Old", 80_00, 2_00, 90_00L));
+                .containsExactly(new ItemInfo("oak-table", "Oak table", "Old", 80_00, 2_00, 90_00L, null, null, true));
 
         program.environment = Map.of("GAVEL_CONFIG", "none", "GAVEL_START_PRICE", "1");
         assertThat(succeed("item edit OAK-TABLE --title Desk --no-reserve --no-description --json"))
                 .containsExactly("{\"edited\":\"oak-table\"}");
         assertThat(list("--search oak").items())
-                .containsExactly(new ItemInfo("oak-table", "Desk", null, 80_00, 2_00, null));
+                .containsExactly(new ItemInfo("oak-table", "Desk", null, 80_00, 2_00, null, null, null, false));
 
         assertThat(succeed("item remove Desk --json")).containsExactly("{\"removed\":\"oak-table\"}");
         assertThat(succeed("list --search oak")).contains("no available item matches 'oak'");

@@ -216,7 +216,7 @@ class PicturesCommandTest {
         photo(photos.resolve("1.jpg"), 41);
         assertThat(sell("--pictures", photos)).isZero();
         assertThat(String.join("\n", program.err)).contains("'pictures sale-1 FOLDER' adds them", "507");
-        assertThat(house.sale("sale-1").join().state()).isEqualTo("running");
+        assertThat(house.sale("sale-1").join().phase().word()).isEqualTo("running");
 
         PictureNode working = startWebNode();
         assertThat(run("pictures", "sale-1", photos)).isZero();

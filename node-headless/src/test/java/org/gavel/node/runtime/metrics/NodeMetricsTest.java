@@ -68,7 +68,20 @@ class NodeMetricsTest {
                 new DurableState(
                         thread -> store = FileStore.open(disk, Fsync.SYSTEM, thread, damage -> {}, failure -> {}), 1));
         NodeSettings settings = new NodeSettings(
-                CLUSTER, new Uid(42), 1, "amber", host.process(), NodeSettings.HEARTBEAT_MS, 2, 3, 0, false, true);
+                CLUSTER,
+                new Uid(42),
+                1,
+                "amber",
+                host.process(),
+                NodeSettings.HEARTBEAT_MS,
+                2,
+                3,
+                0,
+                false,
+                true,
+                true,
+                null,
+                false);
         node = new ServerNode(settings, host, ItemCatalogue.samples().items(), sentence -> {});
         metrics.start(host, node, CLUSTER, "1.0");
         host.traceTo(this::onTrace, false);

@@ -21,6 +21,8 @@ import org.gavel.node.verification.simulation.StoredLogs;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.auction.LotTexts;
+import org.gavel.protocol.auction.Pricing;
+import org.gavel.protocol.auction.Pricing.Bidding;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -59,7 +61,10 @@ class DifferenceTest {
         connect();
         SaleTerms terms = new SaleTerms(SaleWay.SILENT, TimeUnit.DAYS.toMillis(1), 0, 0, 0, "€", Steps.USUAL);
         await(clerk.startSale(SaleRequest.of("fair", "Fair", terms)));
-        say(clerk, SaleWord.lots(List.of(new SaleLot("1", LotTexts.of("Lamp", ""), 100, 100, 0, 0, 0, 0, 0))));
+        say(
+                clerk,
+                SaleWord.lots(List.of(new SaleLot(
+                        "1", LotTexts.of("Lamp", ""), Pricing.of("1", new Bidding(100, 100, 0, 0), 0, 0), 0))));
         say(clerk, SaleWord.begin());
         say(ann, SaleWord.bid("1", 100_00, 0));
         world.run(1_000);

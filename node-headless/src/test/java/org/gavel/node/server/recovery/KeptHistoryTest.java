@@ -18,6 +18,8 @@ import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.HistoryWords;
 import org.gavel.protocol.auction.LotTexts;
+import org.gavel.protocol.auction.Pricing;
+import org.gavel.protocol.auction.Pricing.Bidding;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -49,7 +51,8 @@ class KeptHistoryTest {
         clerk = client("Clara", 1);
         await(clerk.startSale(
                 SaleRequest.of("fair", "Fair", new SaleTerms(SaleWay.SILENT, 3_600_000, 0, 0, 0, "€", Steps.USUAL))));
-        say(SaleWord.lots(List.of(new SaleLot("1", LotTexts.of("Lamp", ""), 100, 100, 0, 0, 0, 0, 0))));
+        say(SaleWord.lots(List.of(
+                new SaleLot("1", LotTexts.of("Lamp", ""), Pricing.of("1", new Bidding(100, 100, 0, 0), 0, 0), 0))));
         say(SaleWord.begin());
         say(SaleWord.paddle(1, "Anna Berger"));
         IntStream.rangeClosed(1, 12).forEach(bid -> say(SaleWord.bid("1", bid * 100L, bid)));

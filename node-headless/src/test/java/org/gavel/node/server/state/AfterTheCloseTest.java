@@ -68,7 +68,7 @@ class AfterTheCloseTest {
     void shouldKeepTheMaximumFromABidderWhileTheSaleRuns() throws MalformedException {
         SaleInfo seen = seenBy(STRANGER, sold(RuleSet.CURRENT, ""));
 
-        assertThat(seen.closingTerms()).isEmpty();
+        assertThat(seen.secrets().closingTerms()).isEmpty();
         assertThat(paper(seen).mayUndersell()).isTrue();
     }
 

@@ -61,8 +61,8 @@ class FullSaleTest {
                 .with(LotField.CATEGORY, letter.repeat(categoryChars));
         int auctioned = SaleWord.LOTS_MAX - 1;
         List<SaleLot> lots = IntStream.range(0, auctioned)
-                .mapToObj(i ->
-                        new SaleLot("lot-" + i, texts, 10_00, 1_00, 20_00, 90_00).withValue(Money.AMOUNT_CENTS_MAX))
+                .mapToObj(i -> SaleLot.takingBids("lot-" + i, texts, 10_00, 1_00, 20_00, 90_00)
+                        .withValue(Money.AMOUNT_CENTS_MAX))
                 .toList();
         accept(CLERK, 0, SaleWord.lots(lots).toBytes());
         long ticketCents = Money.AMOUNT_CENTS_MAX / Purchases.PER_SALE_MAX;

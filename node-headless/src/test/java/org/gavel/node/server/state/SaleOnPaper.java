@@ -13,6 +13,8 @@ import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.Outcome;
+import org.gavel.protocol.auction.Pricing;
+import org.gavel.protocol.auction.Pricing.Bidding;
 import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
@@ -52,7 +54,11 @@ final class SaleOnPaper {
     }
 
     static SaleLot lot(int number, long reserve) {
-        return new SaleLot(Integer.toString(number), LotTexts.of("Lot", ""), 30_00, 5_00, reserve * 100, 0, 0, 0, 0);
+        return new SaleLot(
+                Integer.toString(number),
+                LotTexts.of("Lot", ""),
+                Pricing.of(Integer.toString(number), new Bidding(30_00, 5_00, reserve * 100, 0), 0, 0),
+                0);
     }
 
     Outcome apply(Uid sender, byte[] command) {

@@ -290,6 +290,7 @@ class TakingBidsBackTest {
                                 lot(),
                                 11,
                                 null,
+                                null,
                                 sale.machine.state().terms().item().sale(),
                                 Uid.NOBODY)
                         .bidsAtLeast())

@@ -34,6 +34,6 @@ class FailoverPhasesTest {
     }
 
     private static TraceEvent event(long atMs, long node, long group, TraceKind kind) {
-        return new TraceEvent(atMs, new Uid(node), "election", kind.word(), group, Uid.NOBODY, "");
+        return TraceEvent.of(atMs, new Uid(node), "election", kind.word(), group, Uid.NOBODY, "");
     }
 }

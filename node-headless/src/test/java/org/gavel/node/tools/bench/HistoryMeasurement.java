@@ -12,6 +12,8 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.GavelClient;
 import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.LotTexts;
+import org.gavel.protocol.auction.Pricing;
+import org.gavel.protocol.auction.Pricing.Bidding;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -41,12 +43,7 @@ public final class HistoryMeasurement {
                         .mapToObj(lot -> new SaleLot(
                                 Integer.toString(lot),
                                 LotTexts.of("Lot " + lot, "words ".repeat(160)),
-                                100,
-                                100,
-                                0,
-                                0,
-                                0,
-                                0,
+                                Pricing.of(Integer.toString(lot), new Bidding(100, 100, 0, 0), 0, 0),
                                 0))
                         .toList()))
                 .join();

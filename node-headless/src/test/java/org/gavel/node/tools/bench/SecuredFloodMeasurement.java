@@ -23,7 +23,6 @@ import org.gavel.node.client.Waiting;
 import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.LocalNode;
-import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.NoAnswerException;
@@ -113,7 +112,9 @@ class SecuredFloodMeasurement {
     private static String leaders(GavelClient client) throws InterruptedException {
         ClusterStatus status = Waiting.on(client.status());
         return status.viewId() + " " + status.inm() + " "
-                + status.auctions().stream().map(AuctionInfo::active).toList();
+                + status.auctions().stream()
+                        .map(auction -> auction.nodes().active())
+                        .toList();
     }
 
     private void measure(Load load, BenchGroup group) throws IOException, InterruptedException {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 class EarlierEventsTest {
     private static Entry replayed(String kind, String sentence) throws MalformedException {
-        TraceEvent event = new TraceEvent(1, new Uid(1), "replication", kind, 2, Uid.NOBODY, sentence);
+        TraceEvent event = TraceEvent.of(1, new Uid(1), "replication", kind, 2, Uid.NOBODY, sentence);
         List<String> lines = List.of(
                 RecordingLines.head("lab").toString(),
                 RecordingLines.of(1, event).toString());
@@ -51,9 +51,10 @@ class EarlierEventsTest {
         Uid winner = new Uid(2);
         Uid former = new Uid(3);
         EarlierEvents earlier = new EarlierEvents();
-        earlier.next(new TraceEvent(1, winner, "replication", "led", 1, former, "").with(9, 1, 0, null));
+        earlier.next(
+                TraceEvent.of(1, winner, "replication", "led", 1, former, "").with(9, 1, 0, null));
         earlier.next(verdict("silent for 6200 ms"));
-        TraceEvent nominated = new TraceEvent(150, winner, "election", "nominated", 1, winner, "")
+        TraceEvent nominated = TraceEvent.of(150, winner, "election", "nominated", 1, winner, "")
                 .with(9, 2, 0, List.of(winner, former));
 
         Finding silence = new Finding(FailureCause.HEARTBEATS_MISSED, false, false);
@@ -68,17 +69,18 @@ class EarlierEventsTest {
         Uid winner = new Uid(2);
         Uid former = new Uid(3);
         EarlierEvents earlier = new EarlierEvents();
-        earlier.next(new TraceEvent(1, winner, "replication", "led", 1, former, "").with(9, 1, 0, null));
+        earlier.next(
+                TraceEvent.of(1, winner, "replication", "led", 1, former, "").with(9, 1, 0, null));
         earlier.next(verdict("its port is unreachable"));
-        earlier.next(new TraceEvent(120, winner, "heartbeat", "cleared", 0, former, ""));
-        TraceEvent nominated = new TraceEvent(150, winner, "election", "nominated", 1, winner, "")
+        earlier.next(TraceEvent.of(120, winner, "heartbeat", "cleared", 0, former, ""));
+        TraceEvent nominated = TraceEvent.of(150, winner, "election", "nominated", 1, winner, "")
                 .with(9, 2, 0, Arrays.asList(winner, null));
 
         assertThat(earlier.next(nominated).facts().election().cause().kind()).isEqualTo(ElectionCause.Kind.FAILED);
     }
 
     private static TraceEvent verdict(String reason) {
-        return new TraceEvent(100, new Uid(2), "heartbeat", "dead", 0, new Uid(3), "amber is dead: " + reason);
+        return TraceEvent.of(100, new Uid(2), "heartbeat", "dead", 0, new Uid(3), "amber is dead: " + reason);
     }
 
     @Test

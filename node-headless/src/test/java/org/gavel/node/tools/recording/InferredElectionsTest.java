@@ -44,7 +44,7 @@ class InferredElectionsTest {
 
     private void happens(
             Uid node, String protocol, String kind, Uid subject, Uid peer, long number, long index, Uid... parties) {
-        TraceEvent event = new TraceEvent(nowMs++, node, protocol, kind, group, subject, kind, peer, number);
+        TraceEvent event = TraceEvent.ofMessage(nowMs++, node, protocol, kind, group, subject, kind, peer, number, "");
         Map<Uid, Part> parts = new HashMap<>(others);
         Arrays.stream(parties).forEach(party -> parts.put(party, Part.CANDIDATE));
         recording.add(event.with(group == Links.RING_GROUP ? ring : group, epoch, index, null)
@@ -66,8 +66,8 @@ class InferredElectionsTest {
 
     private void verdict(Uid witness, Uid on, Finding finding) {
         cause = new ElectionCause(Kind.FAILED, on, 1, witness, finding, -nowMs, 0);
-        recording.add(
-                new TraceEvent(nowMs++, witness, "heartbeat", "dead", Links.NODE_GROUP, on, "dead").with(finding));
+        recording.add(TraceEvent.of(nowMs++, witness, "heartbeat", "dead", Links.NODE_GROUP, on, "dead")
+                .with(finding));
     }
 
     private void stepsDown(Uid leader) {
@@ -403,10 +403,9 @@ class InferredElectionsTest {
     @Test
     void shouldIgnoreASuspicionThatWasClearedLongBefore() {
         amberLeadsFirst();
+        recording.add(TraceEvent.of(nowMs, CEDAR, "heartbeat", "suspected", Links.NODE_GROUP, AMBER, "suspects amber"));
         recording.add(
-                new TraceEvent(nowMs, CEDAR, "heartbeat", "suspected", Links.NODE_GROUP, AMBER, "suspects amber"));
-        recording.add(
-                new TraceEvent(nowMs + 200, CEDAR, "heartbeat", "cleared", Links.NODE_GROUP, AMBER, "amber was heard"));
+                TraceEvent.of(nowMs + 200, CEDAR, "heartbeat", "cleared", Links.NODE_GROUP, AMBER, "amber was heard"));
         nowMs += 600_000;
         epoch = 2;
         verdict(CEDAR, AMBER, SILENCE);

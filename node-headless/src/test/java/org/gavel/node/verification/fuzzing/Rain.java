@@ -4,9 +4,7 @@ import com.google.gson.JsonPrimitive;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.SplittableRandom;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -166,7 +164,7 @@ final class Rain {
             byte[] noise = new byte[length];
             random.nextBytes(noise);
             System.arraycopy(noise, 0, buffer, 0, length);
-            new DatagramHeader(0, cluster, from(), PeerId.UNKNOWN, 0, 0, 0, 0, 0).write(buffer);
+            new DatagramHeader(0, cluster, from(), PeerId.UNKNOWN, 0, 0, 0, 0, 0, 0).write(buffer);
             length = Math.max(length, DatagramHeader.BYTES);
         } else {
             boolean fragment = random.nextInt(10) == 0;
@@ -193,7 +191,7 @@ final class Rain {
         PeerId to = receiver();
         int link = 1 + (random.nextInt(10) == 0 ? random.nextInt(Integer.MAX_VALUE - 1) : random.nextInt(3));
         long sequence = numbered ? 1 + Math.min(Long.MAX_VALUE - 1, SEQUENCES[random.nextInt(SEQUENCES.length)]) : 0;
-        return new DatagramHeader(flags, cluster, from(), to, numbered ? link : 0, sequence, random.nextInt(4), SEQUENCES[random.nextInt(SEQUENCES.length)], random.nextLong());
+        return new DatagramHeader(flags, cluster, from(), to, numbered ? link : 0, sequence, random.nextInt(4), SEQUENCES[random.nextInt(SEQUENCES.length)], random.nextLong(), 0);
     }
 
     private PeerId from() {
@@ -270,7 +268,7 @@ final class Rain {
         PeerId from = from();
         PeerId receiver = receiver();
         for (int at = 0; at < frame.length && frame.length > DatagramCodec.FRAGMENT_BYTES_MAX; at += DatagramCodec.FRAGMENT_BYTES_MAX) {
-            new DatagramHeader(DatagramHeader.FRAGMENT, cluster, from, receiver, 0, 0, 0, 0, 0).write(buffer);
+            new DatagramHeader(DatagramHeader.FRAGMENT, cluster, from, receiver, 0, 0, 0, 0, 0, 0).write(buffer);
             int length = DatagramCodec.putFragment(buffer, DatagramHeader.BYTES, number, frame, at, Math.min(DatagramCodec.FRAGMENT_BYTES_MAX, frame.length - at));
             DatagramCodec.protect(buffer, length);
             if (random.nextInt(12) > 0) {

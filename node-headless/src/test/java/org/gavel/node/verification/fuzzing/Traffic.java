@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +17,7 @@ import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.LogTail;
 import org.gavel.protocol.wire.Compression;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.DatagramHeader;
@@ -122,13 +122,13 @@ final class Traffic {
         byte[] entry = LogEntry.create(0, 1, 5, 10, LogEntry.Kind.COMMAND, one, 7, 1, 1, "{\"type\":\"leave\"}".getBytes(StandardCharsets.UTF_8)).bytes();
         MessageCodec codec = new MessageCodec();
         for (Message message : List.of(new Message.Refused("version", "no"), new Message.ProbeReply(7, node.peer()), new Message.Verdict(node, FailureCause.UNACKNOWLEDGED, false, List.of()),
-            new Message.Goodbye(node.peer()), new Message.Forgotten(node), new Message.Promise(2, 7, 1, 5, 5, 0, 0, entry), new Message.PromiseRefused(2, 3, entry), new Message.Fetch(2, 4),
+            new Message.Goodbye(node.peer()), new Message.Forgotten(node), new Message.Promise(2, 7, 1, 5, 5, 0, 0, false, false, 0, 0, null, entry), new Message.PromiseRefused(2, 3, entry), new Message.Fetch(2, 4),
             new Message.Doubtful(2, 7), new AuctionMessage.Recover(1_000_000_002), new Message.Promise(2, 7, 1, 5, 5, 0, 0, true, true, 1, 1, node.uid(), entry),
                 new Message.LossQuery(7), new Message.LossReply(7, true),
             new Message.PreVote(7, view, 1, 7), new Message.PreVoteReply(7, true, 0, 7),
             new Message.Fetched(2, 4, true, entry), new Message.Fenced(1, 2), new Message.ElectionStale(view, 2), new Message.Mismatch(2, 4, 5), new Message.PromiseRefused(1, 2, entry),
-            new AuctionMessage.CopyReport("lamp-1", "{}", 7_000, "mika", 1, 60_000, ""), new Message.KeptDown(node, 60_000), new Message.ResendFrom(7, 1), new Message.Answer(7, 1, 5, "{\"type\":\"leave\",\"result\":\"accepted\"}"),
-            new Message.Notice("paused", "paused: 1 of 3 followers"), new Message.Over(view, "goes on without you"), new Message.Subscribe(10_000, true), new Message.Status(1, 5, 0, Compression.compress("{}")), new Message.Traces(0, 0, Compression.compress("[]")),
+            new AuctionMessage.CopyReport("lamp-1", "{}", 7_000, "mika", 1, 60_000, "", Uid.NOBODY, LogTail.NONE), new Message.KeptDown(node, 60_000), new Message.ResendFrom(7, 1), new Message.Answer(7, 1, 5, "{\"type\":\"leave\",\"result\":\"accepted\"}"),
+            new Message.Notice("paused", "paused: 1 of 3 followers"), new Message.Over(view, "goes on without you"), new Message.Subscribe(10_000, true, 0), new Message.Status(1, 5, 0, Compression.compress("{}")), new Message.Traces(0, 0, Compression.compress("[]")),
             new Message.TookOver(3, Compression.compress("{}", "")),
             new AuctionMessage.CrowdReply(7, Compression.compress("{}")), new Message.Recall(500), new Message.Recalled(500, 400, 0, Compression.compress("[]")), new Message.WordWanted(7, "signed, please", entry), new Message.Word(7, 64, entry),
             new Message.FaultSurvey(7), new Message.FaultSurveyReply(7, node, true, List.of(InjectedFault.HEAL), List.of(node.address())),

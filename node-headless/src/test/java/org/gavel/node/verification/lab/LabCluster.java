@@ -1,5 +1,7 @@
 package org.gavel.node.verification.lab;
 
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -284,11 +286,11 @@ final class LabCluster {
         }
         AuctionInfo auction = status.auctions().stream().filter(a -> a.auctionId().equals(auctionId)).findFirst().orElse(null);
         int followers = Math.min(FOLLOWERS, uids.size() - 2);
-        boolean open = auction != null && !auction.state().equals("finished");
-        if (open && (auction.active() == null || auction.followersOrNone().size() != followers || !uids.containsAll(auction.followersOrNone()))) {
+        boolean open = auction != null && !auction.status().word().equals("finished");
+        if (open && (auction.nodes().active() == null || auction.nodes().followers().size() != followers || !uids.containsAll(auction.nodes().followers()))) {
             return "the auctioneer does not have " + followers + " followers: " + auction;
         }
-        return open ? missingCopies(auction.active(), uids) : null;
+        return open ? missingCopies(auction.nodes().active(), uids) : null;
     }
 
     /**
@@ -317,7 +319,7 @@ final class LabCluster {
             return eye.status().join();
         } catch (CompletionException e) {
             if (e.getCause() instanceof ClientException) {
-                return new ClusterStatus(settings.cluster(), "", null, List.of(), List.of(), "no answer: " + e.getCause().getMessage());
+                return aStatus(settings.cluster()).viewId("").notice("no answer: " + e.getCause().getMessage()).build();
             }
             throw e;
         }

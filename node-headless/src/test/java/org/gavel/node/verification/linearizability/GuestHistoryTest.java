@@ -3,6 +3,9 @@ package org.gavel.node.verification.linearizability;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.gavel.node.web.WebCluster.await;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
+import static org.gavel.protocol.client.LotInfoBuilder.aLotInfo;
+import static org.gavel.protocol.client.SaleInfoBuilder.aSale;
 
 import java.io.BufferedReader;
 import java.io.StringReader;
@@ -22,8 +25,10 @@ import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
+import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -34,9 +39,9 @@ import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.ReportedOutcome;
-import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.wire.Worded;
 import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,7 +62,11 @@ class GuestHistoryTest {
 
     private static List<SaleLot> lots(int count) {
         return IntStream.rangeClosed(1, count)
-                .mapToObj(i -> new SaleLot("" + i, "Lot", "", 5_00, 0, i % 3 == 0 ? 20_00 : 0, "", "", 90_00))
+                .mapToObj(i -> aLot("" + i, "Lot")
+                        .start(5_00)
+                        .reserve(i % 3 == 0 ? 20_00 : 0)
+                        .buyNow(90_00)
+                        .build())
                 .toList();
     }
 
@@ -102,7 +111,12 @@ class GuestHistoryTest {
         List<LotInfo> lots =
                 sale.snapshot().sale().lots().stream().map(this::info).toList();
         history.results(
-                new SaleInfo(SALE, "", "silent", "finished", seq, 0, null, 0, "", List.of(), "", lots, List.of()),
+                aSale(SALE, "")
+                        .way(SaleWay.SILENT)
+                        .phase(SalePhase.FINISHED)
+                        .seq(seq)
+                        .lots(lots)
+                        .build(),
                 CLERK);
         return check().get(0);
     }
@@ -112,8 +126,13 @@ class GuestHistoryTest {
         String state = lot.phase() == LotPhase.SOLD ? "sold" : "passed";
         String leader = end.leader().toString();
         String number = lot.lot().number();
-        return new LotInfo(
-                number, "", "", state, null, end.priceCents(), 0, end.bids(), leader, "", 0, 0, 0, "", "", null, 0);
+        return aLotInfo(number, LotTexts.of("", ""))
+                .phase(Worded.of(LotPhase.class, state))
+                .priceCents(end.priceCents())
+                .bids(end.bids())
+                .leader(leader)
+                .leaderName("")
+                .build();
     }
 
     private List<AuctionVerdict> check() throws Exception {
@@ -245,7 +264,8 @@ class GuestHistoryTest {
             }
             await(clerk.say(saleId, SaleWord.closeLots("")));
             Eventually.USUALLY.holds(
-                    "the sale ends", () -> await(clerk.sale(saleId)).state().equals("finished"));
+                    "the sale ends",
+                    () -> await(clerk.sale(saleId)).phase().word().equals("finished"));
             history.results(await(clerk.sale(saleId)), CLERK);
         }
         AuctionVerdict verdict = check().get(0);

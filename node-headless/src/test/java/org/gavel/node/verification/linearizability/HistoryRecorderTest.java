@@ -2,6 +2,7 @@ package org.gavel.node.verification.linearizability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.gavel.protocol.client.SaleInfoBuilder.aSale;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -10,12 +11,12 @@ import java.io.StringWriter;
 import java.io.Writer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.HouseCall;
 import org.gavel.node.client.RefusingHouse;
 import org.gavel.node.client.WrappedHouse;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.Steps;
@@ -64,8 +65,7 @@ class HistoryRecorderTest {
     void shouldLearnTheTermsOfASaleThatWasJoinedBeforeItOpened() {
         SaleTerms terms = new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "", Steps.USUAL);
 
-        recorder.listener("fair-1", MIKA, event -> { }).onSale(new SaleInfo(
-            "fair-1", "Fair", "live", "prepared", 1, 0, null, 0, "", List.of(), "", List.of(), List.of(), false, Map.of(), terms));
+        recorder.listener("fair-1", MIKA, event -> { }).onSale(aSale("fair-1", "Fair").phase(SalePhase.PREPARED).seq(1).terms(terms).build());
 
         assertThat(lines()).anyMatch(line -> line.contains("\"type\":\"terms\"") && line.contains("\"way\":\"live\""));
     }
@@ -88,8 +88,7 @@ class HistoryRecorderTest {
             }
         });
 
-        recorded.onSale(new SaleInfo("lamp-1", "Lamp", "timed", "running", 1, 0, "1", 0, "", List.of(), "", List.of(), List.of(), true, Map.of(),
-            new SaleTerms(SaleWay.TIMED, 60_000, 0, 0, 0, "", Steps.USUAL)));
+        recorded.onSale(aSale("lamp-1", "Lamp").way(SaleWay.TIMED).seq(1).front("1").deskClosed(true).terms(new SaleTerms(SaleWay.TIMED, 60_000, 0, 0, 0, "", Steps.USUAL)).build());
 
         assertThat(recorded.seesAuctionAsSale()).isTrue();
         assertThat(shown).hasSize(1);
@@ -120,7 +119,7 @@ class HistoryRecorderTest {
         assertThat(history.terms()).isEqualTo(RandomHistory.TERMS);
         assertThat(history.operations()).extracting(Operation::op).containsExactly(Op.BID, Op.JOIN, Op.BID);
         assertThat(history.operations().get(0).answer()).isEqualTo(new Answer(true, 9, 4_000, 4_500, 1, MIKA, false, false));
-        assertThat(history.operations().get(1)).isEqualTo(new Operation("t.1", Op.JOIN, MIKA, 0, Answer.done(3), 4, 5));
+        assertThat(history.operations().get(1)).isEqualTo(new Operation("t.1", Op.JOIN, MIKA, 0, Answer.done(3), 4, 5, null));
         assertThat(history.operations().get(2).isAnswered()).as("the last one is still under way").isFalse();
     }
 
@@ -175,7 +174,7 @@ class HistoryRecorderTest {
         AuctionHistory history = read(out.toString()).get(0);
         assertThat(history.terms()).isEqualTo(RandomHistory.TERMS);
         assertThat(history.operations()).singleElement()
-            .isEqualTo(new Operation("t.1", Op.RESULT, MIKA, 0, new Answer(true, 9, 7_000, Answer.ABSENT, 3, MIKA, true, false), 1, 3));
+            .isEqualTo(new Operation("t.1", Op.RESULT, MIKA, 0, new Answer(true, 9, 7_000, Answer.ABSENT, 3, MIKA, true, false), 1, 3, null));
     }
 
     /** The INM cancels an auction whose nodes are all gone: it knows no standing, and says 'price 0 after 0 bids'. */

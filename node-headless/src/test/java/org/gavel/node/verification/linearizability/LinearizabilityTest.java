@@ -20,7 +20,7 @@ class LinearizabilityTest {
     private final HistoryChecker checker = new HistoryChecker(HistoryChecker.BUDGET);
 
     private static Operation bid(Uid client, long cents, Answer answer, int from, int to) {
-        return new Operation("p" + from, Op.BID, client, cents, answer, from, to);
+        return new Operation("p" + from, Op.BID, client, cents, answer, from, to, null);
     }
 
     private static Answer accepted(long price) {
@@ -49,7 +49,7 @@ class LinearizabilityTest {
     static AuctionHistory bare(AuctionHistory history) {
         return new AuctionHistory(history.auction(), history.terms(), history.operations().stream().map(o -> !o.isAnswered() ? o
             : new Operation(o.process(), o.op(), o.client(), o.amountCents(), new Answer(o.answer().accepted(), Answer.ABSENT, o.answer().priceCents(), Answer.ABSENT,
-                Answer.ABSENT, null, o.answer().sold(), o.answer().cancelled()), o.invokedAt(), o.returnedAt())).toList(), new LineDetails(new ClientIds()), null, List.of());
+                Answer.ABSENT, null, o.answer().sold(), o.answer().cancelled()), o.invokedAt(), o.returnedAt(), null)).toList(), new LineDetails(new ClientIds()), null, List.of());
     }
 
     @Test
@@ -62,8 +62,8 @@ class LinearizabilityTest {
     @Test
     void shouldNotLetAnAuctionBeSoldForOneAndCancelledForAnother() {
         Operation bid = bid(A, 4_000, accepted(4_000), 1, 2);
-        Operation sold = new Operation("r", Op.RESULT, A, 0, new Answer(true, 9, 4_000, Answer.ABSENT, 1, A, true, false), 3, 5);
-        Operation cancelled = new Operation("s", Op.RESULT, B, 0, new Answer(true, 0, Answer.ABSENT, Answer.ABSENT, Answer.ABSENT, null, false, true), 4, 6);
+        Operation sold = new Operation("r", Op.RESULT, A, 0, new Answer(true, 9, 4_000, Answer.ABSENT, 1, A, true, false), 3, 5, null);
+        Operation cancelled = new Operation("s", Op.RESULT, B, 0, new Answer(true, 0, Answer.ABSENT, Answer.ABSENT, Answer.ABSENT, null, false, true), 4, 6, null);
         assertThat(check(bid, sold).verdict()).isEqualTo(Verdict.OK);
         assertThat(check(bid, cancelled).verdict()).isEqualTo(Verdict.OK);
         assertThat(check(bid, sold, cancelled).verdict()).isEqualTo(Verdict.VIOLATION);
@@ -118,10 +118,10 @@ class LinearizabilityTest {
     void shouldNotLookForAnOrderAmongLeavesThatNoAnswerNeeds() {
         List<Operation> operations = new ArrayList<>();
         for (int i = 1; i <= 20; i++) {
-            operations.add(new Operation("j" + i, Op.JOIN, new Uid(i), 0, new Answer(true, 0, Answer.ABSENT, Answer.ABSENT, Answer.ABSENT, null, false, false), i, 20 + i));
+            operations.add(new Operation("j" + i, Op.JOIN, new Uid(i), 0, new Answer(true, 0, Answer.ABSENT, Answer.ABSENT, Answer.ABSENT, null, false, false), i, 20 + i, null));
         }
         for (int i = 1; i <= 20; i++) {
-            operations.add(new Operation("l" + i, Op.LEAVE, new Uid(i), 0, null, 40 + i, Operation.NEVER));
+            operations.add(new Operation("l" + i, Op.LEAVE, new Uid(i), 0, null, 40 + i, Operation.NEVER, null));
         }
         operations.add(bid(A, 4_000, rejected(99_999), 61, 62));
 
@@ -154,6 +154,6 @@ class LinearizabilityTest {
     private static AuctionHistory lose(AuctionHistory history, int perMille) {
         SplittableRandom random = new SplittableRandom(3);
         return new AuctionHistory(history.auction(), history.terms(), history.operations().stream().map(o -> o.op() == Op.RESULT || random.nextInt(1_000) >= perMille ? o
-            : new Operation(o.process(), o.op(), o.client(), o.amountCents(), null, o.invokedAt(), Operation.NEVER)).toList(), new LineDetails(new ClientIds()), null, List.of());
+            : new Operation(o.process(), o.op(), o.client(), o.amountCents(), null, o.invokedAt(), Operation.NEVER, null)).toList(), new LineDetails(new ClientIds()), null, List.of());
     }
 }

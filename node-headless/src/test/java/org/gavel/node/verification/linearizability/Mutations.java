@@ -77,7 +77,7 @@ final class Mutations {
     }
 
     private static Operation with(Operation o, Answer answer) {
-        return new Operation(o.process(), o.op(), o.client(), o.amountCents(), answer, o.invokedAt(), o.returnedAt());
+        return new Operation(o.process(), o.op(), o.client(), o.amountCents(), answer, o.invokedAt(), o.returnedAt(), null);
     }
 
     /** A rejected bid becomes one of exactly the price, and accepted. */
@@ -89,7 +89,7 @@ final class Mutations {
         Operation o = all.get(at);
         Answer t = o.answer();
         return replace(all, at, new Operation(o.process(), Op.BID, o.client(), t.priceCents(),
-            new Answer(true, t.seq(), t.priceCents(), t.minimumCents(), t.bids() + 1, o.client(), false, false), o.invokedAt(), o.returnedAt()));
+            new Answer(true, t.seq(), t.priceCents(), t.minimumCents(), t.bids() + 1, o.client(), false, false), o.invokedAt(), o.returnedAt(), null));
     }
 
     /** The bid that was rejected offered more than enough, long before the end. */
@@ -99,7 +99,7 @@ final class Mutations {
             return null;
         }
         Operation o = all.get(at);
-        return replace(all, at, new Operation(o.process(), Op.BID, o.client(), o.answer().minimumCents(), o.answer(), o.invokedAt(), o.returnedAt()));
+        return replace(all, at, new Operation(o.process(), Op.BID, o.client(), o.answer().minimumCents(), o.answer(), o.invokedAt(), o.returnedAt(), null));
     }
 
     private static List<Operation> acceptAfterTheEnd(List<Operation> all, SplittableRandom random) {
@@ -108,7 +108,7 @@ final class Mutations {
         long amount = result.answer().priceCents() + 5_000;
         List<Operation> changed = new ArrayList<>(all);
         changed.add(new Operation("late", Op.BID, new Uid(0x1A7E), amount, new Answer(true, 1_000_000_000, amount, amount + 500, result.answer().bids() + 1,
-            new Uid(0x1A7E), false, false), last + 1, last + 2));
+            new Uid(0x1A7E), false, false), last + 1, last + 2, null));
         return changed;
     }
 
@@ -122,8 +122,8 @@ final class Mutations {
         int second = pick(all, random, p -> isBid(p, true) && p.invokedAt() > a.returnedAt());
         Operation b = all.get(second);
         List<Operation> changed = new ArrayList<>(all);
-        changed.set(first, new Operation(a.process(), a.op(), a.client(), a.amountCents(), a.answer(), b.invokedAt(), b.returnedAt()));
-        changed.set(second, new Operation(b.process(), b.op(), b.client(), b.amountCents(), b.answer(), a.invokedAt(), a.returnedAt()));
+        changed.set(first, new Operation(a.process(), a.op(), a.client(), a.amountCents(), a.answer(), b.invokedAt(), b.returnedAt(), null));
+        changed.set(second, new Operation(b.process(), b.op(), b.client(), b.amountCents(), b.answer(), a.invokedAt(), a.returnedAt(), null));
         changed.sort(Comparator.comparingInt(Operation::invokedAt));
         return changed;
     }

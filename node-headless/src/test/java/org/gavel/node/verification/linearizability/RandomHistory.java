@@ -161,7 +161,7 @@ final class RandomHistory {
 
     private void end(Slot slot) {
         operations.add(new Operation(slot.process, slot.op, slot.client, slot.amountCents, slot.answer, slot.invokedAt,
-            slot.answer == null ? Operation.NEVER : ++line));
+            slot.answer == null ? Operation.NEVER : ++line, null));
     }
 
     private void addResults() {
@@ -169,7 +169,7 @@ final class RandomHistory {
         Outcome end = auction.apply(timeMs, CommandId.NONE, AuctionCommand.close());
         for (int i = 0; i < RESULT_LISTENERS; i++) {
             Answer told = new Answer(true, ++seq, end.standing().priceCents(), Answer.ABSENT, end.standing().bids(), end.winner(), end.sold(), false);
-            operations.add(new Operation("w" + i, Op.RESULT, new Uid(0x77 + i), 0, told, 0, ++line));
+            operations.add(new Operation("w" + i, Op.RESULT, new Uid(0x77 + i), 0, told, 0, ++line, null));
         }
     }
 }

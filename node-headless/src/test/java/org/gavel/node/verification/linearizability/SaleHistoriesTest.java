@@ -1,6 +1,8 @@
 package org.gavel.node.verification.linearizability;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
+import static org.gavel.protocol.client.SaleInfoBuilder.aSale;
 
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,7 +19,7 @@ import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.CommandId;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -251,8 +253,10 @@ class SaleHistoriesTest {
         recorder.terms("evening-1", SaleRules.of(terms));
         List<SaleWord> begin = List.of(
                 SaleWord.lots(IntStream.range(1, 5)
-                        .mapToObj(i -> new SaleLot(
-                                "" + i, "Lot", "", random.nextLong(2_000), 0, random.nextLong(3_000), "", ""))
+                        .mapToObj(i -> aLot("" + i, "Lot")
+                                .start(random.nextLong(2_000))
+                                .reserve(random.nextLong(3_000))
+                                .build())
                         .toList()),
                 SaleWord.begin());
         for (int i = 1; i <= 80; i++) {
@@ -322,7 +326,7 @@ class SaleHistoriesTest {
         recorder.say(
                 "evening-1",
                 new Uid(0xC),
-                SaleWord.lots(List.of(new SaleLot("12A", "Vase", "", 10_00, 0, 0, "", ""))),
+                SaleWord.lots(List.of(aLot("12A", "Vase").start(10_00).build())),
                 () -> false,
                 () -> answer("lots", 3, ""));
         recorder.say(
@@ -345,8 +349,7 @@ class SaleHistoriesTest {
                         "bid",
                         6,
                         ",\"lot\":\"12A\",\"priceCents\":1500,\"minimumCents\":1600,\"bids\":1,\"leader\":\"000000000000000b\""));
-        SaleInfo over = new SaleInfo(
-                "evening-1", "E", "live", "finished", 9, 0, null, 0, "", List.of(), "", List.of(), List.of());
+        SaleInfo over = aSale("evening-1", "E").phase(SalePhase.FINISHED).seq(9).build();
         listener.onSale(over);
         assertThat(shown).containsExactly(over);
         assertThat(out.toString())

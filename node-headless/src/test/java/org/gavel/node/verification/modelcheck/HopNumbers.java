@@ -91,10 +91,10 @@ final class HopNumbers {
     }
 
     private static Message numbered(Message.Token t, long number) {
-        return new Message.Token(t.view(), t.epoch(), t.candidate(), t.initiator(), t.hops(), number);
+        return new Message.Token(t.view(), t.epoch(), t.candidate(), t.initiator(), t.hops(), number, null);
     }
 
     private static Message numbered(Message.Elected e, long number) {
-        return new Message.Elected(e.view(), e.epoch(), e.leader(), e.hops(), number);
+        return new Message.Elected(e.view(), e.epoch(), e.leader(), e.hops(), number, null);
     }
 }

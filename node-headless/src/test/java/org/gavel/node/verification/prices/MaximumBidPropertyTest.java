@@ -1,6 +1,7 @@
 package org.gavel.node.verification.prices;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -139,7 +140,12 @@ class MaximumBidPropertyTest {
             }
             SaleTerms terms = new SaleTerms(SaleWay.valueOf(format.name()), DURATION_MS, 0, softMs, 0, "", TABLE);
             open(new AuctionTerms("sale-1", Item.ofSale("sale", "Sale", terms), ORGANISER, "Clara", 9_000_000, 0));
-            SaleLot lamp = new SaleLot(lot, "Lamp", "", start, increment, reserve, "", "", buyNow);
+            SaleLot lamp = aLot(lot, "Lamp")
+                    .start(start)
+                    .increment(increment)
+                    .reserve(reserve)
+                    .buyNow(buyNow)
+                    .build();
             send(ORGANISER, SaleWord.lots(List.of(lamp)));
             send(ORGANISER, SaleWord.begin());
         }

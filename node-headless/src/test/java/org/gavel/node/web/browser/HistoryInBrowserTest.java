@@ -1,11 +1,11 @@
 package org.gavel.node.web.browser;
 
 import static org.gavel.node.web.WebCluster.await;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.List;
 import org.gavel.node.web.WebCluster;
 import org.gavel.protocol.auction.SaleAction;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -29,8 +29,8 @@ class HistoryInBrowserTest {
             cluster.command(
                     sale,
                     SaleWord.lots(List.of(
-                            new SaleLot("1", "Teapot", "", 10_00, 1_00, 0, "", ""),
-                            new SaleLot("2", "Vase", "", 10_00, 1_00, 0, "", ""))));
+                            aLot("1", "Teapot").start(10_00).increment(1_00).build(),
+                            aLot("2", "Vase").start(10_00).increment(1_00).build())));
             cluster.command(sale, SaleWord.begin());
             venue.reset();
             page.open(venue.east.url());
@@ -43,6 +43,7 @@ class HistoryInBrowserTest {
                     .ok();
             page.awaitText("Outbid on Teapot");
             int joker = cluster.awaitLot(sale, "1", lot -> lot.priceCents() == 90_00)
+                    .highBidder()
                     .paddle();
             cluster.command(sale, SaleWord.removeBids(joker, ""));
             page.awaitText("You have the highest bid on Teapot again");
@@ -70,7 +71,10 @@ class HistoryInBrowserTest {
             SaleTerms terms = new SaleTerms(SaleWay.SILENT, 3_600_000, 0, 0, 0, "€", Steps.USUAL);
             String sale = await(cluster.clerk().startSale(SaleRequest.of("eve", "Evening", terms)))
                     .auctionId();
-            cluster.command(sale, SaleWord.lots(List.of(new SaleLot("1", "Teapot", "", 35_00, 1_00, 0, "", ""))));
+            cluster.command(
+                    sale,
+                    SaleWord.lots(List.of(
+                            aLot("1", "Teapot").start(35_00).increment(1_00).build())));
             cluster.command(sale, SaleWord.begin());
             venue.reset();
             page.open(venue.east.url());
@@ -99,7 +103,10 @@ class HistoryInBrowserTest {
             SaleTerms terms = new SaleTerms(SaleWay.SILENT, 3_600_000, 0, 0, 0, "€", Steps.USUAL);
             String sale = await(cluster.clerk().startSale(SaleRequest.of("eve", "Evening", terms)))
                     .auctionId();
-            cluster.command(sale, SaleWord.lots(List.of(new SaleLot("1", "Teapot", "", 10_00, 2_00, 0, "", ""))));
+            cluster.command(
+                    sale,
+                    SaleWord.lots(List.of(
+                            aLot("1", "Teapot").start(10_00).increment(2_00).build())));
             cluster.command(sale, SaleWord.begin());
             cluster.command(sale, SaleWord.bid("1", 50_00, 7));
             venue.reset();
@@ -107,7 +114,9 @@ class HistoryInBrowserTest {
             page.checkIn("Anna");
             page.tap("link", "Teapot*");
             leadWithMaximum(page, "80");
-            int anna = cluster.awaitLot(sale, "1", lot -> lot.paddle() != 7).paddle();
+            int anna = cluster.awaitLot(sale, "1", lot -> lot.highBidder().paddle() != 7)
+                    .highBidder()
+                    .paddle();
 
             cluster.command(sale, SaleWord.undoOf("1", anna, ""));
 

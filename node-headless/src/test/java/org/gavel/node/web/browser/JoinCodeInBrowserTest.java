@@ -1,11 +1,11 @@
 package org.gavel.node.web.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.List;
 import java.util.Locale;
 import org.gavel.node.client.web.WebLinks;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.seal.ClusterKey;
 import org.gavel.protocol.seal.JoinCode;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +19,8 @@ class JoinCodeInBrowserTest {
         ClusterKey key = Venue.key();
         String code = JoinCode.of(key);
         try (Venue venue = new Venue(key, Device.USUAL)) {
-            String sale = venue.cluster.startSale(List.of(new SaleLot("1", "Lamp", "", 10_00, 1_00, 0, "", "")));
+            String sale = venue.cluster.startSale(
+                    List.of(aLot("1", "Lamp").start(10_00).increment(1_00).build()));
             Page page = venue.page;
 
             venue.reset();

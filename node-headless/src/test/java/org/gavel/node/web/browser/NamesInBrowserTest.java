@@ -2,6 +2,7 @@ package org.gavel.node.web.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.node.web.WebCluster.await;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +28,8 @@ class NamesInBrowserTest {
             Path.of("../shared-protocol/auction/src/test/resources/org/gavel/protocol/notation/names.json");
 
     private static SaleLot lot(String number, String title, String seller, String category) {
-        SaleLot lot = new SaleLot(number, title, "", 10_00, 1_00, 0, seller, "");
+        SaleLot lot =
+                aLot(number, title).start(10_00).increment(1_00).seller(seller).build();
         return new SaleLot(number, lot.texts().with(LotField.CATEGORY, category), lot.pricing(), 0);
     }
 

@@ -1,12 +1,12 @@
 package org.gavel.node.web.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.nio.file.Path;
 import java.util.List;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.web.WebCluster;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -36,7 +36,7 @@ class OtherEnginesInBrowserTest {
             server.reset(cluster.node(0).url());
             String sale = cluster.startSale(
                     new SaleTerms(SaleWay.SILENT, 3_600_000, 0, 0, 100, "€", Steps.USUAL),
-                    List.of(new SaleLot("1", "Lamp", "", 10_00, 1_00, 0, "", "")));
+                    List.of(aLot("1", "Lamp").start(10_00).increment(1_00).build()));
             page = browser.start(engine, server, home);
             page.manage().window().setSize(new Dimension(Device.USUAL.width(), Device.USUAL.height()));
             page.get(new WebLinks(server.url(), "").lot(sale, "1"));

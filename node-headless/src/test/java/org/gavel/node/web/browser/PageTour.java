@@ -2,6 +2,7 @@ package org.gavel.node.web.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.node.web.WebCluster.await;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -27,6 +28,7 @@ import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.PaymentMethod;
+import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.web.ContactRequest;
 import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
@@ -37,14 +39,37 @@ final class PageTour {
     private static final long MINUTE_MS = 60_000;
     private static final String LONG_WORD = "Donaudampfschifffahrtsgesellschaftskapitänsmütze";
     private static final List<SaleLot> LOTS = List.of(
-            new SaleLot("1", "Seascape in oils", "Framed, 60 × 40 cm.", 120_00, 5_00, 0, "", ""),
-            new SaleLot("2", "Three cookbooks", "", 15_00, 5_00, 0, "", "", 35_00),
-            new SaleLot("3", "Mantel clock", "Walnut case, about 1930. The key is included.", 40_00, 5_00, 0, "", ""),
-            new SaleLot("4", "Film camera", "With a 50 mm lens.", 85_00, 5_00, 0, "The photo club", "", 300_00),
-            new SaleLot("5", "Stoneware teapot", "", 20_00, 5_00, 0, "", ""),
-            new SaleLot("6", "City bicycle", "Three gears, new tyres.", 140_00, 10_00, 200_00, "", ""),
-            new SaleLot("7", "Banker’s lamp", "", 40_00, 5_00, 0, "", ""),
-            new SaleLot("8", "Jazz records", "", 35_00, 5_00, 0, "", ""));
+            aLot("1", "Seascape in oils")
+                    .description("Framed, 60 × 40 cm.")
+                    .start(120_00)
+                    .increment(5_00)
+                    .build(),
+            aLot("2", "Three cookbooks")
+                    .start(15_00)
+                    .increment(5_00)
+                    .buyNow(35_00)
+                    .build(),
+            aLot("3", "Mantel clock")
+                    .description("Walnut case, about 1930. The key is included.")
+                    .start(40_00)
+                    .increment(5_00)
+                    .build(),
+            aLot("4", "Film camera")
+                    .description("With a 50 mm lens.")
+                    .start(85_00)
+                    .increment(5_00)
+                    .seller("The photo club")
+                    .buyNow(300_00)
+                    .build(),
+            aLot("5", "Stoneware teapot").start(20_00).increment(5_00).build(),
+            aLot("6", "City bicycle")
+                    .description("Three gears, new tyres.")
+                    .start(140_00)
+                    .increment(10_00)
+                    .reserve(200_00)
+                    .build(),
+            aLot("7", "Banker’s lamp").start(40_00).increment(5_00).build(),
+            aLot("8", "Jazz records").start(35_00).increment(5_00).build());
 
     /** Matches what the organiser and the guests type during the tour. */
     static final Pattern USERS_TEXTS = Pattern.compile(Stream.concat(
@@ -242,8 +267,12 @@ final class PageTour {
 
     private void meetLongTexts() throws Exception {
         String title = LONG_WORD + " with its original box, papers and a letter from the captain";
-        command(SaleWord.lots(List.of(new SaleLot(
-                "123456789abc", title, LONG_WORD.repeat(3), 1_234_567_89, 0, 0, LONG_WORD, "", 9_876_543_21))));
+        command(SaleWord.lots(List.of(aLot("123456789abc", title)
+                .description(LONG_WORD.repeat(3))
+                .start(1_234_567_89)
+                .seller(LONG_WORD)
+                .buyNow(9_876_543_21)
+                .build())));
         goTo("123456789abc");
         page.tap("Buy now*");
         at("long-question", "This ends the bidding at once.");
@@ -337,8 +366,8 @@ final class PageTour {
                 "Grand finale",
                 new SaleTerms(SaleWay.LIVE, 0, 0, 0, 0, "€", Steps.USUAL),
                 List.of(
-                        new SaleLot("1", "Dinner for two", "", 60_00, 5_00, 0, "", ""),
-                        new SaleLot("2", "Balloon ride", "", 150_00, 10_00, 0, "", "")));
+                        aLot("1", "Dinner for two").start(60_00).increment(5_00).build(),
+                        aLot("2", "Balloon ride").start(150_00).increment(10_00).build()));
         command(SaleWord.begin());
         page.tap("link", "Lots");
         at("two-sales", "Open now");
@@ -377,7 +406,7 @@ final class PageTour {
         Eventually.USUALLY.holds(
                 "three nodes are idle",
                 () -> await(clerk.status()).nodes().stream()
-                                .filter(node -> node.role().equals("idle"))
+                                .filter(node -> node.role() == Duty.IDLE)
                                 .count()
                         >= 3);
     }

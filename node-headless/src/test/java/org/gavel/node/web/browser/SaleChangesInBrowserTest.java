@@ -2,11 +2,11 @@ package org.gavel.node.web.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.node.web.WebCluster.await;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.List;
 import org.gavel.node.web.Phone;
 import org.gavel.node.web.WebCluster;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -26,7 +26,10 @@ class SaleChangesInBrowserTest {
             SaleTerms terms = new SaleTerms(SaleWay.SILENT, 3_600_000, 0, 0, 0, "€", Steps.USUAL);
             String sale = await(cluster.clerk().startSale(SaleRequest.of("eve", "Evning", terms)))
                     .auctionId();
-            cluster.command(sale, SaleWord.lots(List.of(new SaleLot("1", "Teapot", "", 10_00, 1_00, 0, "", ""))));
+            cluster.command(
+                    sale,
+                    SaleWord.lots(List.of(
+                            aLot("1", "Teapot").start(10_00).increment(1_00).build())));
             venue.reset();
             page.open(venue.east.url());
             page.checkIn("Anna");

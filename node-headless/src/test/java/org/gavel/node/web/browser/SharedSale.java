@@ -2,6 +2,7 @@ package org.gavel.node.web.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.node.web.Phone.API;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -10,7 +11,6 @@ import java.util.List;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.web.Phone;
 import org.gavel.node.web.WebCluster;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -52,7 +52,7 @@ abstract class SharedSale {
         page = venue.page;
         sale = venue.cluster.startSale(
                 new SaleTerms(SaleWay.SILENT, 3_600_000, 0, 0, 100, "€", Steps.USUAL),
-                List.of(new SaleLot("A", "Teapot", "", 10_00, 1_00, 0, "", "")));
+                List.of(aLot("A", "Teapot").start(10_00).increment(1_00).build()));
         rival = venue.cluster.phone(1).checkIn("Mika");
     }
 
@@ -79,7 +79,14 @@ abstract class SharedSale {
         lot = "" + ++lots;
         title = lotTitle;
         venue.cluster.command(
-                sale, SaleWord.lots(List.of(new SaleLot(lot, title, description, 10_00, 1_00, 0, seller, "", 500_00))));
+                sale,
+                SaleWord.lots(List.of(aLot(lot, title)
+                        .description(description)
+                        .start(10_00)
+                        .increment(1_00)
+                        .seller(seller)
+                        .buyNow(500_00)
+                        .build())));
         for (Phone phone : List.of(venue.cluster.phone(0), rival)) {
             Eventually.USUALLY.holds("the web nodes know the lot", () -> phone.status(bidsPath()) == 200);
         }

@@ -54,7 +54,7 @@ class SmallPhoneInBrowserTest extends SharedSale {
     @Test
     void shouldSayThatTheCategoryHidesWhatTheSearchFinds() throws Exception {
         LotTexts wine = LotTexts.of("Claret", "").with(LotField.CATEGORY, "Wine");
-        venue.cluster.command(sale, SaleWord.lots(List.of(new SaleLot("W", wine, 10_00, 1_00, 0, 0))));
+        venue.cluster.command(sale, SaleWord.lots(List.of(SaleLot.takingBids("W", wine, 10_00, 1_00, 0, 0))));
         page.open(venue.east.url());
         page.checkIn("Ben");
         page.awaitText("Claret");

@@ -1,5 +1,7 @@
 package org.gavel.node.web.browser;
 
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
+
 import java.util.List;
 import java.util.Locale;
 import org.gavel.node.text.language.Languages;
@@ -52,7 +54,12 @@ final class TranslatedEvening {
     }
 
     void answerQuestions() throws Exception {
-        goTo(new SaleLot("R" + shared.lot, "Vespa", "", 100_00, 5_00, 900_00, "", "", 2_000_00));
+        goTo(aLot("R" + shared.lot, "Vespa")
+                .start(100_00)
+                .increment(5_00)
+                .reserve(900_00)
+                .buyNow(2_000_00)
+                .build());
         page.tap(text("buy.now").replace("{{price}}", money(2_000_00)));
         at("buy-now", text("buy.binding"));
         page.tap(text("page.cancel"));

@@ -34,7 +34,7 @@ class GuestBillsTest {
     private static SaleResult sale(String id, Uid buyer, int paddle) {
         SaleResult.Bid bid = new SaleResult.Bid(new Bidder(id, buyer, paddle, "Guest"), 10_00);
         List<SaleResult.Lot> lots = List.of(SaleResult.Lot.sold("1", "Lamp", "", bid, null, 1));
-        return new SaleResult(id, id, "€", 0, false, true, List.of(), lots);
+        return new SaleResult(id, id, "€", 0, false, true, List.of(), lots, false);
     }
 
     /** Records a change, and returns the guests whose accounts are sent again. */

@@ -2,6 +2,7 @@ package org.gavel.node.web.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.gavel.node.web.WebCluster.await;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -19,7 +20,6 @@ import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.web.NewTokens;
 import org.gavel.node.web.Phone;
 import org.gavel.node.web.WebCluster;
-import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
@@ -128,7 +128,10 @@ class LedgerEntryMeasurement {
 
         void sell() throws Exception {
             saleId = cluster.startSale(IntStream.rangeClosed(1, lots)
-                    .mapToObj(lot -> new SaleLot("" + lot, "Lot " + lot, "", 10_00, 1_00, 0, "", ""))
+                    .mapToObj(lot -> aLot("" + lot, "Lot " + lot)
+                            .start(10_00)
+                            .increment(1_00)
+                            .build())
                     .toList());
             List<Integer> room = IntStream.rangeClosed(1, lots / 2).boxed().toList();
             List<Changes.Listed> list = room.stream()

@@ -16,7 +16,6 @@ import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.lang.reflect.Type;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.gavel.protocol.wire.Json;
@@ -24,18 +23,18 @@ import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * Makes Gson write and read the texts and prices of a {@link DescribedLot} as members of the lot itself. The title and
- * the description stand where the record has its {@code texts}, and the other texts follow the reserve or the end.
+ * Makes Gson write and read a {@link DescribedLot} by its {@link FlatFields}, with its texts as members too. The title
+ * and the description stand where the record has its {@code texts}, and the other texts follow the reserve or the end.
  */
 public final class FlatLotJson implements TypeAdapterFactory {
     private static final String TEXTS = "texts";
-    private static final String PRICING = "pricing";
+
     private static final List<LotField> LEADING = List.of(LotField.TITLE, LotField.DESCRIPTION);
     private static final Set<String> BEFORE_THE_OTHERS = Set.of("reserveCents", "endsAtMs");
 
     @Override
     public <T> TypeAdapter<T> create(Gson gson, TypeToken<T> type) {
-        TypeAdapter<T> nested = gson.getDelegateAdapter(this, type);
+        TypeAdapter<T> nested = FlatFields.Adapter.flatten(gson, type, gson.getDelegateAdapter(this, type));
         TypeAdapter<JsonObject> objects = gson.getAdapter(JsonObject.class);
         return new TypeAdapter<T>() {
             @Override
@@ -46,9 +45,7 @@ public final class FlatLotJson implements TypeAdapterFactory {
             @Override
             public T read(JsonReader in) throws IOException {
                 JsonObject json = objects.read(in);
-                if (type.getRawType() == SaleLot.class) {
-                    json.add(PRICING, json.deepCopy());
-                }
+
                 json.add(
                         TEXTS,
                         gson.toJsonTree(LotTexts.from(field -> gson.fromJson(json.get(field.word()), String.class))));
@@ -80,10 +77,7 @@ public final class FlatLotJson implements TypeAdapterFactory {
     private static JsonObject flat(JsonObject nested, DescribedLot lot) {
         JsonObject flat = new JsonObject();
         Consumer<LotField> add = field -> flat.addProperty(field.word(), lot.text(field));
-        JsonObject members = new JsonObject();
-        nested.asMap().forEach((name, value) -> members.asMap()
-                .putAll(name.equals(PRICING) ? value.getAsJsonObject().asMap() : Map.of(name, value)));
-        members.asMap().forEach((name, value) -> {
+        nested.asMap().forEach((name, value) -> {
             if (name.equals(TEXTS)) {
                 LEADING.forEach(add);
             } else {

@@ -21,6 +21,7 @@ import org.gavel.protocol.wire.MalformedException;
  * @param valueCents the lot's stated value, which bills print; 0 if it has none
  */
 @JsonAdapter(FlatLotJson.class)
+@FlatFields("number texts startPriceCents incrementCents reserveCents buyNowCents fixedPriceCents quantity valueCents")
 public record SaleLot(
         String number, LotTexts texts, @JsonAdapter(FlatLotJson.Prices.class) Pricing pricing, long valueCents)
         implements DescribedLot {
@@ -32,41 +33,15 @@ public record SaleLot(
         texts = texts.withoutEmpty();
     }
 
-    /**
-     * Creates a lot from single numbers, in which 0 stands for an absent one.
-     *
-     * @throws IllegalArgumentException if it has both a fixed price and the prices of a lot that takes bids
-     */
-    public SaleLot(
-            String number,
-            LotTexts texts,
-            long startPriceCents,
-            long incrementCents,
-            long reserveCents,
-            long buyNowCents,
-            long fixedPriceCents,
-            int quantity,
-            long valueCents) {
-        this(
-                number,
-                texts,
-                Pricing.of(
-                        number,
-                        new Bidding(startPriceCents, incrementCents, reserveCents, buyNowCents),
-                        fixedPriceCents,
-                        quantity),
-                valueCents);
-    }
-
     /** Creates a lot that takes bids and has no stated value. */
-    public SaleLot(
+    public static SaleLot takingBids(
             String number,
             LotTexts texts,
             long startPriceCents,
             long incrementCents,
             long reserveCents,
             long buyNowCents) {
-        this(number, texts, new Bidding(startPriceCents, incrementCents, reserveCents, buyNowCents), 0);
+        return new SaleLot(number, texts, new Bidding(startPriceCents, incrementCents, reserveCents, buyNowCents), 0);
     }
 
     /**
@@ -75,40 +50,7 @@ public record SaleLot(
      * @param quantity how many can be bought, or 0 for no limit
      */
     public static SaleLot atFixedPrice(String number, LotTexts texts, long priceCents, int quantity) {
-        return new SaleLot(number, texts, 0, 0, 0, 0, priceCents, quantity, 0);
-    }
-
-    /** Creates a lot from single texts, of which all but the title may be empty. */
-    public SaleLot(
-            String number,
-            String title,
-            String description,
-            long startPriceCents,
-            long incrementCents,
-            long reserveCents,
-            String seller,
-            String photo,
-            long buyNowCents) {
-        this(
-                number,
-                LotTexts.of(title, description).with(LotField.SELLER, seller).with(LotField.PHOTO, photo),
-                startPriceCents,
-                incrementCents,
-                reserveCents,
-                buyNowCents);
-    }
-
-    /** Creates a lot without a buy-now price. */
-    public SaleLot(
-            String number,
-            String title,
-            String description,
-            long startPriceCents,
-            long incrementCents,
-            long reserveCents,
-            String seller,
-            String photo) {
-        this(number, title, description, startPriceCents, incrementCents, reserveCents, seller, photo, 0);
+        return new SaleLot(number, texts, Pricing.of(number, Bidding.NONE, priceCents, quantity), 0);
     }
 
     /** Returns one of the texts, or an empty string if the lot does not have it. */

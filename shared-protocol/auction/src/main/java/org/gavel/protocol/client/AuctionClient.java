@@ -309,7 +309,7 @@ public final class AuctionClient {
      */
     public CompletableFuture<NodeInfo> fault(String node, String fault, long forMs) {
         return status().thenApply(status -> status.resolve(node))
-            .thenCompose(found -> faults.send(found.ref(), id -> new Message.Fault(id, found.ref().peer(), fault, forMs)).thenApply(accepted -> found));
+            .thenCompose(found -> faults.send(found.ref(), id -> new Message.Fault(id, found.ref().peer(), fault, forMs, List.of(), 0, 0)).thenApply(accepted -> found));
     }
 
     /** The operator's word that a node has ended for good (protocol.md sections 5 and 8); what it may lose was asked before. */

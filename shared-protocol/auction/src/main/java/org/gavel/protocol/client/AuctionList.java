@@ -15,27 +15,6 @@ import org.gavel.protocol.client.status.CatalogueStatus;
  */
 public record AuctionList(List<ItemInfo> items, List<AuctionInfo> auctions, String notice, String switchOn,
                           String warning, String next, CatalogueStatus catalogue, String doubt) {
-    /** Creates a list that was answered with a quorum. */
-    public AuctionList(List<ItemInfo> items, List<AuctionInfo> auctions, String notice, String switchOn,
-                       String warning, String next, CatalogueStatus catalogue) {
-        this(items, auctions, notice, switchOn, warning, next, catalogue, null);
-    }
-
-    /** Holds all items of a built-in catalogue. */
-    public AuctionList(List<ItemInfo> items, List<AuctionInfo> auctions, String notice, String switchOn,
-                       String warning) {
-        this(items, auctions, notice, switchOn, warning, null, null);
-    }
-
-    /** Without a warning. */
-    public AuctionList(List<ItemInfo> items, List<AuctionInfo> auctions, String notice, String switchOn) {
-        this(items, auctions, notice, switchOn, null);
-    }
-
-    /** Of a ring that needs no machine, as far as is known. */
-    public AuctionList(List<ItemInfo> items, List<AuctionInfo> auctions, String notice) {
-        this(items, auctions, notice, null);
-    }
 
     public AuctionList {
         items = items == null ? List.of() : List.copyOf(items);

@@ -9,6 +9,8 @@ public enum AuctionStatus implements Worded {
     /** It has no auctioneer at the moment. */
     ELECTING,
     RUNNING,
+    /** It is a running sale whose bidding has not begun. Nodes do not report this; only the sale itself knows it. */
+    PREPARED,
     /** It is an auction of one item that was restored from a backup, and its clock waits until somebody resumes it. */
     BREAK,
     /** Too few of its replicas are in reach. */

@@ -35,56 +35,9 @@ public record ClusterStatus(String cluster, String viewId, String inm, List<Node
      */
     public record Word(long atMs, String operator, String said) { }
 
-    /** Creates the status of a cluster that is far from its limits. */
-    public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn,
-                         List<Word> words, String warning, List<MachineRisk> machineRisks, CatalogueStatus catalogue, Quorums quorums, String doubt, Integer founders) {
-        this(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, warning, machineRisks, catalogue, quorums, doubt, founders, null);
-    }
-
-    /** Creates the status of a cluster that waits for no founders. */
-    public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn,
-                         List<Word> words, String warning, List<MachineRisk> machineRisks, CatalogueStatus catalogue, Quorums quorums, String doubt) {
-        this(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, warning, machineRisks, catalogue, quorums, doubt, null);
-    }
-
-    /** Creates a status without the warning of a missing quorum. */
-    public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn,
-                         List<Word> words, String warning, List<MachineRisk> machineRisks, CatalogueStatus catalogue, Quorums quorums) {
-        this(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, warning, machineRisks, catalogue, quorums, null);
-    }
-
-    /** Creates a status that says nothing about quorums. */
-    public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn,
-                         List<Word> words, String warning, List<MachineRisk> machineRisks, CatalogueStatus catalogue) {
-        this(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, warning, machineRisks, catalogue, null);
-    }
-
-    /** Describes a cluster with a built-in catalogue. */
-    public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions,
-                         String notice, String switchOn, List<Word> words, String warning, List<MachineRisk> machineRisks) {
-        this(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, warning, machineRisks, null);
-    }
-
-    /** Without machines at risk. */
-    public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions,
-                         String notice, String switchOn, List<Word> words, String warning) {
-        this(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, warning, null);
-    }
-
-    /** Without a warning. */
-    public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions,
-                         String notice, String switchOn, List<Word> words) {
-        this(cluster, viewId, inm, nodes, auctions, notice, switchOn, words, null);
-    }
-
-    /** Of a cluster in which no operator has said anything. */
-    public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice, String switchOn) {
-        this(cluster, viewId, inm, nodes, auctions, notice, switchOn, null);
-    }
-
     /** Of a ring that needs no machine, as far as is known. */
-    public ClusterStatus(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice) {
-        this(cluster, viewId, inm, nodes, auctions, notice, null);
+    public static ClusterStatus of(String cluster, String viewId, String inm, List<NodeInfo> nodes, List<AuctionInfo> auctions, String notice) {
+        return new ClusterStatus(cluster, viewId, inm, nodes, auctions, notice, null, null, null, null, null, null, null, null, null);
     }
 
     public ClusterStatus {

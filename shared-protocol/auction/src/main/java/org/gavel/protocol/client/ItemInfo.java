@@ -13,15 +13,6 @@ import org.gavel.protocol.auction.Item;
  */
 public record ItemInfo(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents, Long buyNowCents, String currency,
                        boolean hasReserve) {
-    /** Describes an item without a currency. */
-    public ItemInfo(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents, Long buyNowCents) {
-        this(id, title, description, startPriceCents, incrementCents, reserveCents, buyNowCents, null, reserveCents != null);
-    }
-
-    /** Describes an item without a buy-now price. */
-    public ItemInfo(String id, String title, String description, long startPriceCents, long incrementCents, Long reserveCents) {
-        this(id, title, description, startPriceCents, incrementCents, reserveCents, null);
-    }
 
     /** Describes an item of the catalogue. */
     public static ItemInfo of(Item item) {

@@ -1,12 +1,14 @@
 package org.gavel.protocol.client;
 
 import com.google.gson.annotations.JsonAdapter;
+import com.google.gson.annotations.SerializedName;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.protocol.auction.FlatFields;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.RuleSet;
@@ -20,206 +22,73 @@ import org.gavel.protocol.client.view.LotInfoCache;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.notation.LotNumbers;
 import org.gavel.protocol.seal.Operators;
-import org.gavel.protocol.wire.Worded;
 
 /**
  * A sale of many lots at one moment.
  *
  * @param saleId such as {@code evening-1}
- * @param way live, timed or silent
- * @param state prepared, running, paused or finished
- * @param seq the number of the last event that this state includes
- * @param timeMs the sale's own clock, which stops while nobody can bid
- * @param front the number of the lot that was opened last, or null
  * @param premiumPermille the buyer's premium, in thousandths of the price
  * @param currency the currency symbol to show, or empty
- * @param clerks the IDs of the clerks, starting with the organiser
  * @param you the ID of the client that asked (16 hex digits)
  * @param lots the lots in list order
  * @param bidders the bidders in the order in which they joined; for a finished sale, only those who have bid or were
  *     handed a paddle
- * @param deskClosed true if nobody can become a clerk without being admitted
- * @param acceptPrices for a clerk, the price by lot number where {@code accept} would sell above the highest bid. It
- *     gives away a maximum, so show it only to a clerk who is about to accept that lot.
- * @param terms the terms with which the sale was created, or null if this record does not come from a cluster
  * @param plannedCloseMs the closing time of a sale that has not begun, in ms since 1970; or null. See {@link #closing}.
- * @param closingTerms for the staff, the terms that a paper bid meets, by lot number; otherwise empty
- * @param listed for a clerk, the lots as they were entered, with their reserves and increments; otherwise empty
+ * @param terms the terms with which the sale was created, or null if this record does not come from a cluster
  * @param rules the version of the rules under which the sale runs or has ended
  */
+@JsonAdapter(FlatFields.Adapter.class)
+@FlatFields("saleId title way state seq timeMs front premiumPermille currency clerks you lots bidders deskClosed"
+        + " plannedCloseMs")
 public record SaleInfo(
         String saleId,
         String title,
-        String way,
-        String state,
-        long seq,
-        long timeMs,
-        String front,
+        @JsonAdapter(WordJson.class) SaleWay way,
+        @SerializedName("state") @JsonAdapter(WordJson.class) SalePhase phase,
+        Position position,
         int premiumPermille,
         String currency,
-        List<String> clerks,
+        Desk desk,
         String you,
         List<LotInfo> lots,
         List<BidderInfo> bidders,
-        boolean deskClosed,
-        @JsonAdapter(NotInJson.class) Map<String, Long> acceptPrices,
-        @JsonAdapter(NotInJson.class) SaleTerms terms,
         Long plannedCloseMs,
-        @JsonAdapter(NotInJson.class) Map<String, ClosingTerms> closingTerms,
-        @JsonAdapter(NotInJson.class) List<SaleLot> listed,
-        @JsonAdapter(NotInJson.class) RuleSet rules) {
+        @JsonAdapter(NotInJson.class) SaleTerms terms,
+        @JsonAdapter(NotInJson.class) RuleSet rules,
+        @JsonAdapter(NotInJson.class) Secrets secrets) {
+    /**
+     * How far a sale has come.
+     *
+     * @param seq the number of the last event that this state includes
+     * @param timeMs the sale's own clock, which stops while nobody can bid
+     * @param front the number of the lot that was opened last, or null
+     */
+    public record Position(long seq, long timeMs, String front) {}
+
+    /**
+     * Who runs a sale.
+     *
+     * @param clerks the IDs of the clerks, starting with the organiser
+     * @param closed true if nobody can become a clerk without being admitted
+     */
+    public record Desk(List<String> clerks, @SerializedName("deskClosed") boolean closed) {}
+
+    /**
+     * The amounts that bidders may not see. Each part is empty for a reader who is not entitled to it.
+     *
+     * @param acceptPrices for a clerk, the price by lot number where {@code accept} would sell above the highest bid.
+     *     It gives away a maximum, so show it only to a clerk who is about to accept that lot.
+     * @param closingTerms for the staff, the terms that a paper bid meets, by lot number
+     * @param listed for a clerk, the lots as they were entered, with their reserves and increments
+     */
+    public record Secrets(
+            Map<String, Long> acceptPrices, Map<String, ClosingTerms> closingTerms, List<SaleLot> listed) {
+        public static final Secrets NONE = new Secrets(Map.of(), Map.of(), List.of());
+    }
+
     public SaleInfo {
-        acceptPrices = acceptPrices == null ? Map.of() : acceptPrices;
-        closingTerms = closingTerms == null ? Map.of() : closingTerms;
         rules = rules == null ? RuleSet.CURRENT : rules;
-        listed = listed == null ? List.of() : listed;
-    }
-
-    /** Creates a sale that shows no secret terms. */
-    public SaleInfo(
-            String saleId,
-            String title,
-            String way,
-            String state,
-            long seq,
-            long timeMs,
-            String front,
-            int premiumPermille,
-            String currency,
-            List<String> clerks,
-            String you,
-            List<LotInfo> lots,
-            List<BidderInfo> bidders,
-            boolean deskClosed,
-            Map<String, Long> acceptPrices,
-            SaleTerms terms,
-            Long plannedCloseMs) {
-        this(
-                saleId,
-                title,
-                way,
-                state,
-                seq,
-                timeMs,
-                front,
-                premiumPermille,
-                currency,
-                clerks,
-                you,
-                lots,
-                bidders,
-                deskClosed,
-                acceptPrices,
-                terms,
-                plannedCloseMs,
-                Map.of(),
-                List.of(),
-                RuleSet.CURRENT);
-    }
-
-    /** Creates a sale without a planned closing time. */
-    public SaleInfo(
-            String saleId,
-            String title,
-            String way,
-            String state,
-            long seq,
-            long timeMs,
-            String front,
-            int premiumPermille,
-            String currency,
-            List<String> clerks,
-            String you,
-            List<LotInfo> lots,
-            List<BidderInfo> bidders,
-            boolean deskClosed,
-            Map<String, Long> acceptPrices,
-            SaleTerms terms) {
-        this(
-                saleId,
-                title,
-                way,
-                state,
-                seq,
-                timeMs,
-                front,
-                premiumPermille,
-                currency,
-                clerks,
-                you,
-                lots,
-                bidders,
-                deskClosed,
-                acceptPrices,
-                terms,
-                null);
-    }
-
-    /** Creates a sale in which every lot would be accepted at its highest bid. */
-    public SaleInfo(
-            String saleId,
-            String title,
-            String way,
-            String state,
-            long seq,
-            long timeMs,
-            String front,
-            int premiumPermille,
-            String currency,
-            List<String> clerks,
-            String you,
-            List<LotInfo> lots,
-            List<BidderInfo> bidders,
-            boolean deskClosed) {
-        this(
-                saleId,
-                title,
-                way,
-                state,
-                seq,
-                timeMs,
-                front,
-                premiumPermille,
-                currency,
-                clerks,
-                you,
-                lots,
-                bidders,
-                deskClosed,
-                Map.of(),
-                null);
-    }
-
-    /** Creates a sale whose desk is open. */
-    public SaleInfo(
-            String saleId,
-            String title,
-            String way,
-            String state,
-            long seq,
-            long timeMs,
-            String front,
-            int premiumPermille,
-            String currency,
-            List<String> clerks,
-            String you,
-            List<LotInfo> lots,
-            List<BidderInfo> bidders) {
-        this(
-                saleId,
-                title,
-                way,
-                state,
-                seq,
-                timeMs,
-                front,
-                premiumPermille,
-                currency,
-                clerks,
-                you,
-                lots,
-                bidders,
-                false);
+        secrets = secrets == null ? Secrets.NONE : secrets;
     }
 
     public static SaleInfo of(
@@ -246,14 +115,12 @@ public record SaleInfo(
         return new SaleInfo(
                 auction.terms().auctionId(),
                 auction.terms().item().title(),
-                terms.way().word(),
-                phase.word(),
-                seq,
-                sale.pausedAtMs() >= 0 ? sale.pausedAtMs() : timeMs,
-                front,
+                terms.way(),
+                phase,
+                new Position(seq, sale.pausedAtMs() >= 0 ? sale.pausedAtMs() : timeMs, front),
                 terms.premiumPermille(),
                 terms.currency(),
-                clerks,
+                new Desk(clerks, sale.deskClosed()),
                 you.toString(),
                 lots,
                 auction.participants().stream()
@@ -264,13 +131,13 @@ public record SaleInfo(
                                 one.bids(),
                                 sale.bills().get(one.paddle())))
                         .toList(),
-                sale.deskClosed(),
-                isClerk ? acceptPrices(sale) : Map.of(),
-                terms,
                 phase == SalePhase.PREPARED && sale.closesAtMs() != 0 ? sale.closesAtMs() : null,
-                isStaff ? ClosingTerms.of(sale, terms, isFinished) : Map.of(),
-                isClerk ? sale.lots().stream().map(LotState::lot).toList() : List.of(),
-                sale.rules());
+                terms,
+                sale.rules(),
+                new Secrets(
+                        isClerk ? acceptPrices(sale) : Map.of(),
+                        isStaff ? ClosingTerms.of(sale, terms, isFinished) : Map.of(),
+                        isClerk ? sale.lots().stream().map(LotState::lot).toList() : List.of()));
     }
 
     private static Map<String, Long> acceptPrices(SaleSnapshot sale) {
@@ -285,7 +152,8 @@ public record SaleInfo(
      * @param guests the names of the event's guests by paddle
      */
     public SaleInfo withGuestNames(Map<Integer, String> guests) {
-        return with(timeMs, lots.stream().map(lot -> lot.withGuestNames(guests)).toList());
+        return with(
+                position, lots.stream().map(lot -> lot.withGuestNames(guests)).toList());
     }
 
     /** Returns true if the bidders with these two IDs are partners, whose bills the desk has merged. */
@@ -300,41 +168,28 @@ public record SaleInfo(
 
     /** Returns the same state at another time on the sale's clock. It shares this one's lists. */
     public SaleInfo at(long otherTimeMs) {
-        return otherTimeMs == timeMs ? this : with(otherTimeMs, lots);
+        return otherTimeMs == position.timeMs
+                ? this
+                : with(new Position(position.seq, otherTimeMs, position.front), lots);
     }
 
-    private SaleInfo with(long otherTimeMs, List<LotInfo> otherLots) {
+    private SaleInfo with(Position otherPosition, List<LotInfo> otherLots) {
         return new SaleInfo(
                 saleId,
                 title,
                 way,
-                state,
-                seq,
-                otherTimeMs,
-                front,
+                phase,
+                otherPosition,
                 premiumPermille,
                 currency,
-                clerks,
+                desk,
                 you,
                 otherLots,
                 bidders,
-                deskClosed,
-                acceptPrices,
-                terms,
                 plannedCloseMs,
-                closingTerms,
-                listed,
-                rules);
-    }
-
-    /** Returns the {@link #state} as a constant. */
-    public SalePhase phase() {
-        return Worded.of(SalePhase.class, state);
-    }
-
-    /** Returns the {@link #way} as a constant. */
-    public SaleWay saleWay() {
-        return Worded.of(SaleWay.class, way);
+                terms,
+                rules,
+                secrets);
     }
 
     /** Returns the lot with this number, ignoring case and surrounding spaces, or null. */
@@ -358,46 +213,56 @@ public record SaleInfo(
     /** Returns the lot with this number as it was entered. It is null if there is none, and for anybody but a clerk. */
     public SaleLot listed(String number) {
         String key = SaleLot.key(number);
-        return listed.stream().filter(one -> one.isKey(key)).findFirst().orElse(null);
+        return secrets.listed.stream().filter(one -> one.isKey(key)).findFirst().orElse(null);
+    }
+
+    /** Returns true if this client is a clerk of the sale. */
+    public boolean isClerk() {
+        return desk.clerks.contains(you);
     }
 
     /** Returns true if this client is winning the lot or has bought it. */
     public boolean isYours(LotInfo lot) {
-        return you.equals(lot.leader());
+        return you.equals(lot.highBidder().id());
     }
 
     /** Returns how the lot stands for this client, or {@link Quote#UNKNOWN} if the lot is null or not open. */
     public Quote quote(LotInfo lot) {
         return lot == null || !lot.isOpen()
                 ? Quote.UNKNOWN
-                : new Quote(lot.priceCents(), lot.minimumCents(), isYours(lot), lot.maximumCents(), lot.buyNowCents());
+                : new Quote(
+                        lot.priceCents(),
+                        lot.minimumCents(),
+                        isYours(lot),
+                        lot.amounts().maximumCents(),
+                        lot.amounts().buyNowCents());
     }
 
     /** Returns true unless this is a live sale, which has neither maximum bids nor buy now. */
     public boolean takesMaximums() {
-        return saleWay() != SaleWay.LIVE;
+        return way != SaleWay.LIVE;
     }
 
     /** Returns the current lot, or null. A silent sale has no current lot. */
     public LotInfo inFront() {
-        return front == null ? null : lot(front);
+        return position.front == null ? null : lot(position.front);
     }
 
     /**
      * Returns when a silent sale closes. It is empty for other sales, for a finished one, and for a prepared one
      * without a closing time. During a break, it is the time that would hold if the sale resumed now.
      *
-     * @param wallClockMs the reader's clock at {@link #timeMs}, in ms since 1970
+     * @param wallClockMs the reader's clock at {@link Position#timeMs}, in ms since 1970
      */
     public Optional<ClosingTime> closing(long wallClockMs) {
         if (plannedCloseMs != null) {
             return Optional.of(ClosingTime.planned(this));
         }
-        return saleWay() == SaleWay.SILENT ? ClosingTime.ofOpenLots(this, wallClockMs) : Optional.empty();
+        return way == SaleWay.SILENT ? ClosingTime.ofOpenLots(this, wallClockMs) : Optional.empty();
     }
 
     /** Returns the lot's remaining time, or 0 if no clock ends it. */
     public long leftMs(LotInfo lot) {
-        return lot.endsAtMs() == 0 ? 0 : Math.max(0, lot.endsAtMs() - timeMs);
+        return lot.timing().endsAtMs() == 0 ? 0 : Math.max(0, lot.timing().endsAtMs() - position.timeMs);
     }
 }

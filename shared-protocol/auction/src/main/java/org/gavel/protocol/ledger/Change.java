@@ -66,10 +66,6 @@ public sealed interface Change {
      *     it only stood beside the amount, if at all, and the charge is in the cluster's currency.
      */
     record Charge(Bidder guest, String title, Amount amount, boolean isAsked) implements Change {
-        public Charge(Bidder guest, String title, Amount amount) {
-            this(guest, title, amount, true);
-        }
-
         /** The manager decides on the currency and its spelling. */
         @Override
         public boolean isRecordedAs(Change recorded) {

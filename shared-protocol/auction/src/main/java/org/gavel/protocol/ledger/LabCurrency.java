@@ -59,7 +59,7 @@ public record LabCurrency(
             return entry;
         }
         if (change instanceof Change.Charge it) {
-            change = new Change.Charge(it.guest(), it.title(), joined(it.amount()));
+            change = new Change.Charge(it.guest(), it.title(), joined(it.amount()), true);
         } else if (change instanceof Change.Payment it) {
             change = new Change.Payment(
                     it.guest(), it.method(), Amount.totals(it.amounts().stream().map(this::joined)), it.seen());

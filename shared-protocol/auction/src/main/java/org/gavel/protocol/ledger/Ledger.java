@@ -180,7 +180,8 @@ public final class Ledger {
                                         true,
                                         one.finished(),
                                         one.bidders(),
-                                        one.lots())
+                                        one.lots(),
+                                        false)
                                 : one)
                         .toList(),
                 entries,

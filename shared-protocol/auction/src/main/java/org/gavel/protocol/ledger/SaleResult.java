@@ -118,19 +118,6 @@ public record SaleResult(
         lots = List.copyOf(lots);
     }
 
-    /** Creates a result whose premium is rounded to the smallest unit of its currency. */
-    public SaleResult(
-            String saleId,
-            String title,
-            String currency,
-            int premiumPermille,
-            boolean single,
-            boolean finished,
-            List<Bidder> bidders,
-            List<Lot> lots) {
-        this(saleId, title, currency, premiumPermille, single, finished, bidders, lots, false);
-    }
-
     /** Returns the buyer's premium on a price of this sale. */
     long premiumCents(long priceCents) {
         return keepsCents

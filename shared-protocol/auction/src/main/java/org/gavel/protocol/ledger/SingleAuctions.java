@@ -122,6 +122,7 @@ public final class SingleAuctions {
                 one.single(),
                 one.finished(),
                 one.bidders(),
-                one.lots());
+                one.lots(),
+                false);
     }
 }

@@ -21,9 +21,6 @@ public sealed interface AuctionMessage extends Message.OfApplication {
      * asks, where a member that was asked as a seed passes it on to its INM; null in the question itself.
      */
     record Lookup(long requestId, @OrNull String auctionId, @OrNull NodeRef client) implements AuctionMessage {
-        public Lookup(long requestId, String auctionId) {
-            this(requestId, auctionId, null);
-        }
     }
 
     /**
@@ -47,11 +44,6 @@ public sealed interface AuctionMessage extends Message.OfApplication {
      */
     record ActiveReport(String auctionId, long epoch, NodeRef active, List<Uid> members, long priceCents, Uid leader, String leaderName,
                         long bids, long endsInMs, String state, List<Uid> acceptors, String title, List<Uid> voters) implements AuctionMessage {
-        /** Creates a report without the present title, which only the auctioneer of a sale gives. */
-        public ActiveReport(String auctionId, long epoch, NodeRef active, List<Uid> members, long priceCents, Uid leader, String leaderName,
-                            long bids, long endsInMs, String state, List<Uid> acceptors) {
-            this(auctionId, epoch, active, members, priceCents, leader, leaderName, bids, endsInMs, state, acceptors, "", List.of());
-        }
     }
 
     /** An active asks the INM for a node in place of the ones that it lost. */
@@ -65,9 +57,6 @@ public sealed interface AuctionMessage extends Message.OfApplication {
 
     /** The active, or, where there is none, whoever knows it, to the INM until the ring has it: the auction's result, as JSON. */
     record Finished(String auctionId, String result, String history) implements AuctionMessage {
-        public Finished(String auctionId, String result) {
-            this(auctionId, result, "");
-        }
     }
 
     /**
@@ -78,9 +67,6 @@ public sealed interface AuctionMessage extends Message.OfApplication {
      * @param result     JSON of its end, without a sale's lots; empty before
      */
     record CopyReport(String auctionId, String group, long priceCents, String leaderName, long bids, long leftMs, String result, Uid leader, LogTail tail) implements AuctionMessage {
-        public CopyReport(String auctionId, String group, long priceCents, String leaderName, long bids, long leftMs, String result) {
-            this(auctionId, group, priceCents, leaderName, bids, leftMs, result, Uid.NOBODY, LogTail.NONE);
-        }
     }
 
     /** {@code kind}: the wire name of a {@code RequestKind}. {@code argument}: JSON of the kind's own record in protocol.client. */

@@ -144,7 +144,7 @@ public final class ClusterWatcher {
             next.cancel();
         }
         for (Watched watched : nodes.values()) {
-            links.send(watched.node, Links.NODE_GROUP, new Message.Subscribe(0, false));
+            links.send(watched.node, Links.NODE_GROUP, new Message.Subscribe(0, false, 0));
             links.unwatch(watched.node);
         }
         nodes.clear();
@@ -170,7 +170,7 @@ public final class ClusterWatcher {
             return;
         }
         // The number stays the same until a node is found, because a seed forwards only repeated lookups.
-        Message lookup = new AuctionMessage.Lookup(nodes.isEmpty() ? lookups : ++lookups, null);
+        Message lookup = new AuctionMessage.Lookup(nodes.isEmpty() ? lookups : ++lookups, null, null);
         boolean hasAnswerer = answerer != null && nodes.containsKey(answerer.peer());
         if (routine || !hasAnswerer || !lookupAnswered) {
             broadcastMs = host.nowMs();
@@ -312,7 +312,7 @@ public final class ClusterWatcher {
             }
         } catch (MalformedException e) {
             if (host.tracing()) {
-                host.trace(new TraceEvent(
+                host.trace(TraceEvent.of(
                         host.wallClockMs(),
                         self.uid(),
                         "monitor",

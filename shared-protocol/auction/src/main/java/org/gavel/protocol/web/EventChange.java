@@ -36,15 +36,6 @@ public sealed interface EventChange {
     /** Adds a computer under the first free name, or updates the one with this ID or with any of these nodes. */
     record PutComputer(Uid id, Computer.Platform platform, List<Uid> nodes, Departure departure)
             implements EventChange {
-        /** Adds or updates a computer that keeps its copies if it leaves. */
-        public PutComputer(Uid id, Computer.Platform platform, List<Uid> nodes, boolean leaving) {
-            this(id, platform, nodes, leaving ? Departure.KEEP_COPIES : Departure.NONE);
-        }
-
-        /** Adds or updates a computer that stays. */
-        public PutComputer(Uid id, Computer.Platform platform, List<Uid> nodes) {
-            this(id, platform, nodes, false);
-        }
 
         public boolean leaving() {
             return departure != Departure.NONE;

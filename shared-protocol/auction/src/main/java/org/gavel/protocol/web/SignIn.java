@@ -7,11 +7,6 @@ package org.gavel.protocol.web;
  * @param shortCode the code that signs this paddle in when it is typed, or an empty string
  */
 public record SignIn(int paddle, String name, String token, String shortCode) {
-    /** Creates a sign-in without a short code. */
-    public SignIn(int paddle, String name, String token) {
-        this(paddle, name, token, "");
-    }
-
     /** Leaves out the token and the short code, so that they reach no log. */
     @Override
     public String toString() {

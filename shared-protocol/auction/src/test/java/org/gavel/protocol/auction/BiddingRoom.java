@@ -1,6 +1,7 @@
 package org.gavel.protocol.auction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -68,7 +69,12 @@ final class BiddingRoom {
     }
 
     static SaleLot lot(String number, long startCents, long incrementCents, long reserveCents, long buyNowCents) {
-        return new SaleLot(number, "Thing", "", startCents, incrementCents, reserveCents, "", "", buyNowCents);
+        return aLot(number, "Thing")
+                .start(startCents)
+                .increment(incrementCents)
+                .reserve(reserveCents)
+                .buyNow(buyNowCents)
+                .build();
     }
 
     private BiddingRoom opened(Item item, long durationMs) {

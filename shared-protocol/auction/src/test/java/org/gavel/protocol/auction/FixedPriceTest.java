@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.gavel.protocol.auction.Pricing.Bidding;
 import org.gavel.protocol.auction.sale.SaleRecord;
 import org.gavel.protocol.auction.state.AuctionSnapshot;
 import org.gavel.protocol.client.SaleInfo;
@@ -75,7 +76,8 @@ class FixedPriceTest {
 
         assertThatThrownBy(() -> SaleLot.fromJson(JsonFields.parse(json, "the lot")))
                 .hasMessage("lot 7: a quantity needs a fixed price");
-        assertThatThrownBy(() -> new SaleLot("7", LotTexts.of("Dinner", null), 5_00, 0, 0, 0, 10_00, 0, 0))
+        assertThatThrownBy(() -> new SaleLot(
+                        "7", LotTexts.of("Dinner", null), Pricing.of("7", new Bidding(5_00, 0, 0, 0), 10_00, 0), 0))
                 .hasMessageStartingWith("lot 7: a lot with a fixed price has no start price");
     }
 

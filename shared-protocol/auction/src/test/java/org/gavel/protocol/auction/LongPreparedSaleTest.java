@@ -29,7 +29,7 @@ class LongPreparedSaleTest {
         sale.apply(
                 0,
                 CLERK,
-                SaleWord.lots(List.of(new SaleLot("1", LotTexts.of("Clock", ""), 10_00, 1_00, 0, 0)))
+                SaleWord.lots(List.of(SaleLot.takingBids("1", LotTexts.of("Clock", ""), 10_00, 1_00, 0, 0)))
                         .toBytes());
 
         assertThat(sale.dueAtMs()).isGreaterThan(EVENING_MS);

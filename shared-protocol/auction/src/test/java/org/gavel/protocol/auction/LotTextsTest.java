@@ -1,6 +1,8 @@
 package org.gavel.protocol.auction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
+import static org.gavel.protocol.client.LotInfoBuilder.aLotInfo;
 
 import com.google.gson.Gson;
 import org.gavel.protocol.client.LotInfo;
@@ -13,15 +15,23 @@ import org.junit.jupiter.params.provider.EnumSource;
 class LotTextsTest {
     private static final Gson GSON = new Gson();
     private static final LotTexts ALL = LotTexts.from(field -> "the " + field.word());
-    private static final SaleLot LAMP = new SaleLot("1", "Lamp", "Brass", 100, 10, 200, "Ben", "1.jpg", 900);
+    private static final SaleLot LAMP = aLot("1", "Lamp")
+            .description("Brass")
+            .start(100)
+            .increment(10)
+            .reserve(200)
+            .seller("Ben")
+            .photo("1.jpg")
+            .buyNow(900)
+            .build();
 
     @Test
     void shouldKeepEveryTextWhenALotIsStoredRenumberedOrRepriced() throws MalformedException {
-        SaleLot lot = new SaleLot("7", ALL, 0, 0, 0, 0).withNumber("8").pricedAs(LAMP);
+        SaleLot lot = SaleLot.takingBids("7", ALL, 0, 0, 0, 0).withNumber("8").pricedAs(LAMP);
 
         SaleLot stored = SaleLot.fromJson(JsonFields.parse(JsonFields.bytes(lot.toJson()), "the lot"));
 
-        assertThat(stored).isEqualTo(new SaleLot("8", ALL, 100, 10, 200, 900));
+        assertThat(stored).isEqualTo(SaleLot.takingBids("8", ALL, 100, 10, 200, 900));
     }
 
     @ParameterizedTest
@@ -42,8 +52,14 @@ class LotTextsTest {
 
     @Test
     void shouldGiveProgramsFlatJson() {
-        SaleLot lot = new SaleLot("1", "Lamp", "", 100, 0, 0, "Ben", "");
-        LotInfo info = new LotInfo("1", "Lamp", null, "open", null, 100, 110, 0, null, null, 0, 0, 5, "Ben", "1.jpg");
+        SaleLot lot = aLot("1", "Lamp").start(100).seller("Ben").build();
+        LotInfo info = aLotInfo(
+                        "1",
+                        LotTexts.of("Lamp", null).with(LotField.SELLER, "Ben").with(LotField.PHOTO, "1.jpg"))
+                .priceCents(100)
+                .minimumCents(110)
+                .endsAtMs(5)
+                .build();
 
         assertThat(GSON.toJson(lot))
                 .startsWith(json("{'number':'1','title':'Lamp','description':'','startPriceCents':100,"
@@ -56,7 +72,7 @@ class LotTextsTest {
     }
 
     private static SaleLot with(LotField field, String text) {
-        return new SaleLot("1", ALL.with(field, text), 0, 0, 0, 0);
+        return SaleLot.takingBids("1", ALL.with(field, text), 0, 0, 0, 0);
     }
 
     private static String json(String singleQuoted) {

@@ -1,6 +1,7 @@
 package org.gavel.protocol.auction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.List;
 import org.gavel.protocol.auction.state.AuctionState;
@@ -29,7 +30,8 @@ class OwnLotTest {
                 0,
                 CommandId.NONE,
                 JsonFields.bytes(Json.add(terms.toJson(), "type", "open", RuleSet.FIELD, rules.number())));
-        SaleLot lot = new SaleLot("1", "Port", "", 10_00, 1_00, 0, seller, "");
+        SaleLot lot =
+                aLot("1", "Port").start(10_00).increment(1_00).seller(seller).build();
         send(
                 state,
                 SaleWord.lots(

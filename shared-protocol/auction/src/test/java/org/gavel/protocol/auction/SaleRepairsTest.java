@@ -1,6 +1,7 @@
 package org.gavel.protocol.auction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -31,8 +32,8 @@ class SaleRepairsTest {
                 CommandId.NONE,
                 AuctionCommand.open(new AuctionTerms("evening-1", item, CLARA, "Clara", 86_400_000, 0)));
         clerk(SaleWord.lots(List.of(
-                new SaleLot("1", "Lamp", "", 10_00, 0, 50_00, "", ""),
-                new SaleLot("2", "Jam", "", 2_00, 0, 0, "", ""))));
+                aLot("1", "Lamp").start(10_00).reserve(50_00).build(),
+                aLot("2", "Jam").start(2_00).build())));
         clerk(SaleWord.begin());
     }
 

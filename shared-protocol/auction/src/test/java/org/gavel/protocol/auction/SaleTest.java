@@ -1,6 +1,7 @@
 package org.gavel.protocol.auction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -32,7 +33,10 @@ class SaleTest {
     }
 
     private static SaleLot lot(String number, long startCents, long reserveCents) {
-        return new SaleLot(number, "Thing " + number, "", startCents, 0, reserveCents, "", "");
+        return aLot(number, "Thing " + number)
+                .start(startCents)
+                .reserve(reserveCents)
+                .build();
     }
 
     private Outcome send(Uid client, SaleWord word) {
@@ -256,9 +260,7 @@ class SaleTest {
         open(SaleWay.LIVE);
         send(CLERK, SaleWord.begin());
         send(ANNA, SaleWord.bid("1", 10_00, 0));
-        send(
-                CLERK,
-                SaleWord.lots(List.of(new SaleLot("1", "Better words", "", 99_00, 0, 0, "", ""), lot("2", 7_00, 0))));
+        send(CLERK, SaleWord.lots(List.of(aLot("1", "Better words").start(99_00).build(), lot("2", 7_00, 0))));
         assertThat(lot("1").lot().title()).isEqualTo("Better words");
         assertThat(lot("1").lot().startPriceCents())
                 .as("somebody has bid on those terms")
@@ -274,7 +276,10 @@ class SaleTest {
         open(SaleWay.LIVE);
         assertThat(send(ANNA, SaleWord.begin()).reason()).contains("only a clerk can use 'begin'");
         assertThat(send(BEN, SaleWord.clerk()).accepted()).isTrue();
-        send(BEN, SaleWord.lots(List.of(new SaleLot("1", "Thing", "", 1_00, 0, 0, "Anna", ""))));
+        send(
+                BEN,
+                SaleWord.lots(
+                        List.of(aLot("1", "Thing").start(1_00).seller("Anna").build())));
         assertThat(send(BEN, SaleWord.begin()).accepted()).isTrue();
         join(ANNA, "anna");
         assertThat(send(ANNA, SaleWord.bid("1", 5_00, 0)).reason()).contains("is listed as the seller of lot 1");

@@ -139,7 +139,7 @@ final class FakeHouse {
             host.schedule(1_000, this::beat);
             if (leads && beats) {
                 participants.values().forEach(p -> links.sendUnreliable(p, group,
-                        new Message.Heartbeat(ViewId.NONE, 1, log.size(), log.size(), 0, List.of())));
+                        new Message.Heartbeat(ViewId.NONE, 1, log.size(), log.size(), 0, List.of(), false)));
             }
         }
 

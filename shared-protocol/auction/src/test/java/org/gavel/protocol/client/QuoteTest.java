@@ -97,7 +97,7 @@ class QuoteTest {
 
         assertThat(plain).isEmpty();
         SaleInfo sale = asSale.get(asSale.size() - 1);
-        assertThat(sale.clerks()).containsExactly(SELLER.toString());
+        assertThat(sale.desk().clerks()).containsExactly(SELLER.toString());
         assertThat(sale.lots()).hasSize(1);
         assertThat(sale.quote(sale.inFront())).isEqualTo(new Quote(1_000, 1_500, true, 9_000L, null));
     }
@@ -112,7 +112,7 @@ class QuoteTest {
 
         deliver(this::open);
 
-        assertThat(seen.get(0).clerks()).containsExactly(SELLER.toString());
+        assertThat(seen.get(0).desk().clerks()).containsExactly(SELLER.toString());
         assertThat(seen.get(0).terms().steps().above(0)).isEqualTo(500);
     }
 

@@ -1,6 +1,7 @@
 package org.gavel.protocol.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
 
 import com.google.gson.Gson;
 import java.util.ArrayList;
@@ -19,6 +20,7 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -142,14 +144,18 @@ class RecoveryTrafficTest implements LinkListener {
     }
 
     private void beat(NodeRef client, long group) {
-        links.sendUnreliable(client, group, new Message.Heartbeat(ViewId.NONE, 1, 0, 0, 0, List.of()));
+        links.sendUnreliable(client, group, new Message.Heartbeat(ViewId.NONE, 1, 0, 0, 0, List.of(), false));
         host.schedule(1_000, () -> beat(client, group));
     }
 
     private ClusterStatus status() {
         NodeInfo only =
-                new NodeInfo(node.uid().toString(), "amber", host.address().toString(), "inm", null, 1, 0);
-        return new ClusterStatus("gavel", "1.1", only.uid(), List.of(only), List.of(), null, null, null);
+                new NodeInfo(node.uid().toString(), "amber", host.address().toString(), Duty.INM, null, 1, 0, null);
+        return aStatus("gavel")
+                .viewId("1.1")
+                .inm(only.uid())
+                .nodes(List.of(only))
+                .build();
     }
 
     private static LedgerPage pageOfPausedSales() {

@@ -25,7 +25,7 @@ class RequestsTest {
         manager.replyBody = "{\"items\":[{\"id\":\"lamp\",\"title\":\"Lamp\",\"startPriceCents\":1000,\"incrementCents\":100}],\"auctions\":[]}";
         TestClient client = new TestClient(network, "mika");
         AuctionList list = client.get(client.call(AuctionClient::list));
-        assertThat(list.items()).containsExactly(new ItemInfo("lamp", "Lamp", null, 1_000, 100, null));
+        assertThat(list.items()).containsExactly(new ItemInfo("lamp", "Lamp", null, 1_000, 100, null, null, null, false));
         assertThat(list.auctions()).isEmpty();
     }
 

@@ -2,6 +2,7 @@ package org.gavel.protocol.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -93,7 +94,12 @@ class SecretMaximumTest {
         // Lot 1 has no reserve, lot 2 a low one, and lot 3 one that no maximum reaches.
         long[] reserves = {0, 30_00, 5_000_00};
         List<SaleLot> lots = IntStream.range(0, reserves.length)
-                .mapToObj(i -> new SaleLot("" + (i + 1), "Thing", "", 10_00, 1_00, reserves[i], "", "", BUY_NOW_CENTS))
+                .mapToObj(i -> aLot("" + (i + 1), "Thing")
+                        .start(10_00)
+                        .increment(1_00)
+                        .reserve(reserves[i])
+                        .buyNow(BUY_NOW_CENTS)
+                        .build())
                 .toList();
         state.apply(0, new CommandId(CLERK, 2, 1), SaleWord.lots(lots).toBytes());
         state.apply(0, new CommandId(CLERK, 2, 2), SaleWord.begin().toBytes());

@@ -2,12 +2,14 @@ package org.gavel.protocol.explain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.gavel.protocol.client.ClusterStatusBuilder.aStatus;
 
 import java.util.List;
 import java.util.stream.Stream;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.Duty;
 import org.junit.jupiter.api.Test;
 
 /** Tests how two nodes with the same name are shown and typed. */
@@ -31,13 +33,10 @@ class NodeNamesTest {
 
     @Test
     void shouldFindANodeByTheNameThatIsShownAndListTheChoicesOtherwise() {
-        ClusterStatus status = new ClusterStatus(
-                "gavel",
-                "1.1",
-                null,
-                List.of(node(ONE, "starling-778e"), node(OTHER, "starling-8128"), node(THIRD, "wren")),
-                List.of(),
-                null);
+        ClusterStatus status = aStatus("gavel")
+                .viewId("1.1")
+                .nodes(List.of(node(ONE, "starling-778e"), node(OTHER, "starling-8128"), node(THIRD, "wren")))
+                .build();
 
         assertThat(status.resolve("starling-8128").uid()).isEqualTo(OTHER.toString());
         assertThat(status.resolve("wren-9000").uid())
@@ -48,6 +47,6 @@ class NodeNamesTest {
     }
 
     private static NodeInfo node(Uid uid, String name) {
-        return new NodeInfo(uid.toString(), name, "127.0.0.1:1", "idle", null, 1, 0);
+        return new NodeInfo(uid.toString(), name, "127.0.0.1:1", Duty.IDLE, null, 1, 0, null);
     }
 }

@@ -15,7 +15,7 @@ class CheckedInTest {
 
     private static SaleResult wonBy(Bidder winner) {
         SaleResult.Lot lot = SaleResult.Lot.sold("1", "Vase", "", new SaleResult.Bid(winner, 10_00), null, 0);
-        return new SaleResult(winner.saleId(), "Fair", "", 0, false, true, List.of(winner), List.of(lot));
+        return new SaleResult(winner.saleId(), "Fair", "", 0, false, true, List.of(winner), List.of(lot), false);
     }
 
     private static Ledger ledger(Bidder... winners) {

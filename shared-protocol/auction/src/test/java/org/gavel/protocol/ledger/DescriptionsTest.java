@@ -17,7 +17,8 @@ class DescriptionsTest {
             false,
             true,
             List.of(),
-            List.of(SaleResult.Lot.sold("7", "Bicycle", "", bid, null, 1)));
+            List.of(SaleResult.Lot.sold("7", "Bicycle", "", bid, null, 1)),
+            false);
     private final Ledger ledger = Ledger.of(List.of(sale), List.of());
 
     @Test

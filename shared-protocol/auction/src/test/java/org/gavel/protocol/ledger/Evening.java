@@ -18,7 +18,8 @@ final class Evening {
 
     Evening sale(String saleId, String currency, int premiumPermille) {
         sales.put(
-                saleId, new SaleResult(saleId, saleId, currency, premiumPermille, false, false, List.of(), List.of()));
+                saleId,
+                new SaleResult(saleId, saleId, currency, premiumPermille, false, false, List.of(), List.of(), false));
         return this;
     }
 
@@ -35,7 +36,8 @@ final class Evening {
                         true,
                         true,
                         List.of(),
-                        List.of(SaleResult.Lot.sold(itemId, itemId, "", bid, null, 0))));
+                        List.of(SaleResult.Lot.sold(itemId, itemId, "", bid, null, 0)),
+                        false));
         return this;
     }
 
@@ -76,7 +78,8 @@ final class Evening {
                         false,
                         finished,
                         bidders,
-                        lots));
+                        lots,
+                        false));
         return this;
     }
 

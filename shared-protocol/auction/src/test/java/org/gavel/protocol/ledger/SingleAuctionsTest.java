@@ -29,7 +29,7 @@ class SingleAuctionsTest {
         Evening evening = new Evening().single("lamp", new Uid(5), "Ann", 20_00);
         Bidder ann = evening.guest("Ann").bidders().get(0);
         if (extraCents > 0) {
-            evening.record(new Change.Charge(ann, "Dinner", new Amount(extraCents, "")));
+            evening.record(new Change.Charge(ann, "Dinner", new Amount(extraCents, ""), true));
         }
         if (paidCents > 0) {
             evening.record(new Change.Payment(
@@ -65,7 +65,8 @@ class SingleAuctionsTest {
         pay(evening, 5_00, "");
         assertThat(balancesInEuros(evening)).hasSize(2).contains("€0.00");
 
-        evening.record(new Change.Charge(evening.guest("Ann").bidders().get(0), "Dinner", new Amount(10_00, "€")));
+        evening.record(
+                new Change.Charge(evening.guest("Ann").bidders().get(0), "Dinner", new Amount(10_00, "€"), true));
         assertThat(balancesInEuros(evening)).hasSize(2).contains("€10.00");
     }
 
@@ -93,7 +94,8 @@ class SingleAuctionsTest {
     void shouldKeepAPartPaymentWhenSomethingElseIsPaidInTheEventsCurrency() {
         Evening evening = new Evening().single("lamp", new Uid(5), "Ann", 20_00);
         pay(evening, 5_00, "");
-        evening.record(new Change.Charge(evening.guest("Ann").bidders().get(0), "Dinner", new Amount(25_00, "€")));
+        evening.record(
+                new Change.Charge(evening.guest("Ann").bidders().get(0), "Dinner", new Amount(25_00, "€"), true));
         pay(evening, 25_00, "€");
 
         assertThat(balancesInEuros(evening)).containsExactlyInAnyOrder("15.00", "€0.00");

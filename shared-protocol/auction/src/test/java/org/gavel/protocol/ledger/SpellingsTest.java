@@ -50,8 +50,8 @@ class SpellingsTest {
         List<SaleResult.Lot> lots = List.of(
                 SaleResult.Lot.notSold("1", "Jam", "", SaleResult.State.OPEN, ""),
                 SaleResult.Lot.notSold("2", "Tea", "", SaleResult.State.UNSOLD, ""));
-        Ledger ledger =
-                Ledger.of(List.of(new SaleResult("fair-1", "Spring", "", 0, false, false, List.of(), lots)), List.of());
+        Ledger ledger = Ledger.of(
+                List.of(new SaleResult("fair-1", "Spring", "", 0, false, false, List.of(), lots, false)), List.of());
 
         assertThatThrownBy(() -> ledger.changes().voidSale("fair-1", lot))
                 .hasMessageContaining("'Spring'")

@@ -200,7 +200,7 @@ class UpdatedLedgerTest {
         private Change change() {
             int count = entries().size();
             return switch (random.nextInt(18)) {
-                case 0, 1 -> new Change.Charge(bidder(), "Tea", amount());
+                case 0, 1 -> new Change.Charge(bidder(), "Tea", amount(), true);
                 case 2, 3 -> new Change.Payment(bidder(), PaymentMethod.CASH, List.of(amount()), count);
                 case 4 -> new Change.Payment(bidder(), PaymentMethod.CARD, List.of(amount(), amount()), count);
                 case 5 ->

@@ -52,7 +52,7 @@ class ClusterWatcherTest {
         host.execute(watcher::start);
         host.execute(watcher::recall);
         nodes.forEach(node -> node.host.execute(
-                () -> node.links.broadcast(Links.NODE_GROUP, new Message.Hello(node.self, ViewId.NONE, 0))));
+                () -> node.links.broadcast(Links.NODE_GROUP, new Message.Hello(node.self, ViewId.NONE, 0, false))));
 
         net.run(20_000);
 
@@ -78,7 +78,7 @@ class ClusterWatcherTest {
             host.start(links);
             for (int i = 0; i < EVENTS; i++) {
                 watchers.offer(
-                        new TraceEvent(host.wallClockMs() + i, self.uid(), "ring", "view", 1, Uid.NOBODY, "view " + i));
+                        TraceEvent.of(host.wallClockMs() + i, self.uid(), "ring", "view", 1, Uid.NOBODY, "view " + i));
             }
         }
 

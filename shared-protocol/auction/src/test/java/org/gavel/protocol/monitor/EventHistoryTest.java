@@ -19,7 +19,7 @@ class EventHistoryTest {
     @Test
     void shouldReturnPagesNewestFirst() {
         for (int i = 0; i < 2 * EventHistory.PIECE_MAX + 5; i++) {
-            history.add(new TraceEvent(++nowMs, NODE, "ring", "view", 1, NODE, "view " + i));
+            history.add(TraceEvent.of(++nowMs, NODE, "ring", "view", 1, NODE, "view " + i));
         }
 
         EventHistory.Piece newest = history.before(Long.MAX_VALUE);
@@ -97,11 +97,12 @@ class EventHistoryTest {
     }
 
     private void step(long group, String protocol, String kind, long epoch) {
-        history.add(new TraceEvent(++nowMs, NODE, protocol, kind, group, NODE, kind).with(group, epoch, 0, null));
+        history.add(
+                TraceEvent.of(++nowMs, NODE, protocol, kind, group, NODE, kind).with(group, epoch, 0, null));
     }
 
     private void trace(String protocol, String kind, Uid subject, String sentence) {
-        history.add(new TraceEvent(++nowMs, NODE, protocol, kind, Links.NODE_GROUP, subject, sentence));
+        history.add(TraceEvent.of(++nowMs, NODE, protocol, kind, Links.NODE_GROUP, subject, sentence));
     }
 
     /** Returns the whole history by requesting one page after another, as a watcher does. */

@@ -35,7 +35,7 @@ class WatchersTest {
     @Test
     void shouldSendStatusesAndEventsToWhoeverSubscribed() throws MalformedException {
         onNode(() -> {
-            watchers.subscribe(ref(watcherHost, 2), new Message.Subscribe(10_000, true));
+            watchers.subscribe(ref(watcherHost, 2), new Message.Subscribe(10_000, true, 0));
             watchers.publish(status());
             watchers.offer(event("token-sent"));
         });
@@ -47,7 +47,7 @@ class WatchersTest {
 
     @Test
     void shouldLapseWithoutRenewal() {
-        onNode(() -> watchers.subscribe(ref(watcherHost, 2), new Message.Subscribe(1_000, true)));
+        onNode(() -> watchers.subscribe(ref(watcherHost, 2), new Message.Subscribe(1_000, true, 0)));
         net.run(2_000);
         onNode(() -> watchers.publish(status()));
 
@@ -59,7 +59,7 @@ class WatchersTest {
     @Test
     void shouldDropAndCountTheOldestEventsWhenTooMany() {
         onNode(() -> {
-            watchers.subscribe(ref(watcherHost, 2), new Message.Subscribe(10_000, true));
+            watchers.subscribe(ref(watcherHost, 2), new Message.Subscribe(10_000, true, 0));
             for (int i = 0; i < Watchers.EVENTS_MAX + 7; i++) {
                 watchers.offer(event("kind-" + i));
             }
@@ -72,7 +72,7 @@ class WatchersTest {
     @Test
     void shouldNeverDropTheEventsOfAnElection() throws MalformedException {
         onNode(() -> {
-            watchers.subscribe(ref(watcherHost, 2), new Message.Subscribe(10_000, true));
+            watchers.subscribe(ref(watcherHost, 2), new Message.Subscribe(10_000, true, 0));
             for (int i = 0; i < 2 * Watchers.EVENTS_MAX; i++) {
                 watchers.offer(event("token-sent").with(1, 1, i, null));
                 watchers.offer(event("other"));
@@ -88,7 +88,7 @@ class WatchersTest {
 
     @Test
     void shouldTellAClientsNameAndReadWhatAnEarlierVersionWrote() throws MalformedException {
-        TraceEvent taken = new TraceEvent(1, new Uid(1), "replication", "submit-received", 2, new Uid(9), "takes command 3 of tove as entry 41", new Uid(8), 57, "tove");
+        TraceEvent taken = TraceEvent.ofMessage(1, new Uid(1), "replication", "submit-received", 2, new Uid(9), "takes command 3 of tove as entry 41", new Uid(8), 57, "tove");
         String json = TraceJson.write(List.of(taken));
 
         assertThat(TraceJson.readEvents(json)).containsExactly(taken);
@@ -109,7 +109,7 @@ class WatchersTest {
     }
 
     private static TraceEvent event(String kind) {
-        return new TraceEvent(1, new Uid(1), "election", kind, 1, new Uid(2), "sent 2 to 3", new Uid(3), 7);
+        return TraceEvent.ofMessage(1, new Uid(1), "election", kind, 1, new Uid(2), "sent 2 to 3", new Uid(3), 7, "");
     }
 
     static NodeStatus status() {

@@ -56,7 +56,7 @@ class WrongClockTest implements WatchListener {
     private long datingErrorMs(boolean sameAddress) {
         node.start(links);
         long happenedMs = asker.wallClockMs();
-        watchers.offer(new TraceEvent(node.wallClockMs(), self.uid(), "ring", "view", 1, Uid.NOBODY, "view 1"));
+        watchers.offer(TraceEvent.of(node.wallClockMs(), self.uid(), "ring", "view", 1, Uid.NOBODY, "view 1"));
         network.run(10_000);
 
         Host host = (Host) Proxy.newProxyInstance(
@@ -75,7 +75,7 @@ class WrongClockTest implements WatchListener {
                 false);
         asker.execute(watcher::start);
         asker.execute(watcher::recall);
-        node.execute(() -> links.broadcast(Links.NODE_GROUP, new Message.Hello(self, ViewId.NONE, 0)));
+        node.execute(() -> links.broadcast(Links.NODE_GROUP, new Message.Hello(self, ViewId.NONE, 0, false)));
         network.run(5_000);
 
         assertThat(recalled).hasSize(1);

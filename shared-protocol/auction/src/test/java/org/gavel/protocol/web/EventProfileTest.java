@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 /** Tests the rules for an event's computers. */
 class EventProfileTest {
     private static EventChange add(long id) {
-        return new EventChange.PutComputer(new Uid(id), Computer.Platform.MACOS, List.of(new Uid(100 + id)));
+        return new EventChange.PutComputer(
+                new Uid(id), Computer.Platform.MACOS, List.of(new Uid(100 + id)), Departure.NONE);
     }
 
     @Test
@@ -37,7 +38,8 @@ class EventProfileTest {
         EventProfile profile = EventProfile.NONE
                 .with(add(1))
                 .with(add(2))
-                .with(new EventChange.PutComputer(new Uid(9), Computer.Platform.MACOS, List.of(new Uid(101)), true));
+                .with(new EventChange.PutComputer(
+                        new Uid(9), Computer.Platform.MACOS, List.of(new Uid(101)), Departure.KEEP_COPIES));
 
         assertThat(profile.computers()).extracting(Computer::id).containsExactly(new Uid(9), new Uid(2));
         assertThatThrownBy(() -> profile.with(profile.computers().get(1).depart(Departure.KEEP_COPIES)))

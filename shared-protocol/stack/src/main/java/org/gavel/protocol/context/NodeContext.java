@@ -10,7 +10,6 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
-import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Worded;
 
 /**
@@ -21,12 +20,12 @@ import org.gavel.protocol.wire.Worded;
 public record NodeContext(RingSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, StoredDoubt doubt,
                           NodeRestarts restarts, Set<Uid> partition) {
 
-    public NodeContext(RingSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, RingControl control) {
-        this(settings, self, host, links, detector, new StoredDoubt(host.store()), new NodeRestarts(host, control), new HashSet<>());
+    public static NodeContext of(RingSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, RingControl control) {
+        return new NodeContext(settings, self, host, links, detector, new StoredDoubt(host.store()), new NodeRestarts(host, control), new HashSet<>());
     }
     public void trace(String protocol, Worded kind, long group, Uid subject, String sentence) {
         if (host.tracing()) {
-            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), protocol, kind.word(), group, subject, sentence));
+            host.trace(TraceEvent.of(host.wallClockMs(), self.uid(), protocol, kind.word(), group, subject, sentence));
         }
     }
 

@@ -166,7 +166,7 @@ final class ElectionRecorder implements ElectionObserver {
         StringBuilder all = new StringBuilder(marks);
         all.append(tag(self)).append((isCandidate ? Part.CANDIDATE : Part.RELAY).ordinal());
         ring.passedOver().forEach((uid, part) -> all.append(tag(uid)).append(part.ordinal()));
-        return new Trail(
+        return Trail.of(
                 trail().cause(),
                 bounded(all.toString()),
                 tally.addedTo(effort, leaving, cause.former()),
@@ -175,7 +175,7 @@ final class ElectionRecorder implements ElectionObserver {
 
     /** Returns the trail as it stands, or null if no record is kept. */
     Trail trail() {
-        return cause == null ? null : new Trail(cause.after(host.nowMs() - causeAtMs), marks, effort, tally.ageMs());
+        return cause == null ? null : Trail.of(cause.after(host.nowMs() - causeAtMs), marks, effort, tally.ageMs());
     }
 
     /** Returns the record, or null if none is kept. */

@@ -178,7 +178,8 @@ final class ElectionTrace implements ElectionObserver {
     }
 
     private TraceEvent event(TraceKind kind, Uid subject, String sentence, Uid peer, long number) {
-        return new TraceEvent(host.wallClockMs(), self, "election", kind.word(), group, subject, sentence, peer, number)
+        return TraceEvent.ofMessage(
+                        host.wallClockMs(), self, "election", kind.word(), group, subject, sentence, peer, number, "")
                 .with(ring.view().foundation(), epoch.getAsLong(), 0, null);
     }
 }

@@ -582,7 +582,7 @@ public final class FailureDetector {
 
     private void trace(TraceKind kind, Peer peer, String sentence) {
         if (host.tracing()) {
-            host.trace(new TraceEvent(
+            host.trace(TraceEvent.ofMessage(
                             host.wallClockMs(),
                             self.uid(),
                             "heartbeat",

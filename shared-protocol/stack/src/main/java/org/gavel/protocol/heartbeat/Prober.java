@@ -75,7 +75,7 @@ final class Prober {
                 && host.tracingMessages()
                 && peer.suspicion.probesTraced++ < FailureDetector.TRACED_PROBES_MAX) {
             String sentence = (helper == null ? "probes " : "asks " + helper + " to probe ") + peer.node;
-            host.trace(new TraceEvent(
+            host.trace(TraceEvent.of(
                     host.wallClockMs(), self, "probe", kind.word(), Links.NODE_GROUP, peer.node.uid(), sentence));
         }
     }

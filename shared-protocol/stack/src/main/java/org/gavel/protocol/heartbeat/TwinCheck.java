@@ -134,7 +134,7 @@ public final class TwinCheck {
         checks.remove(check.older.uid());
         timers.cancel(check.older.uid());
         if (host.tracing()) {
-            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "heartbeat", (lives ? TraceKind.TWIN : TraceKind.RESTARTED).word(), Links.NODE_GROUP,
+            host.trace(TraceEvent.of(host.wallClockMs(), self.uid(), "heartbeat", (lives ? TraceKind.TWIN : TraceKind.RESTARTED).word(), Links.NODE_GROUP,
                     check.older.uid(), "incarnation " + check.older.incarnation() + " of " + check.older + ": " + why));
         }
         if (lives) {

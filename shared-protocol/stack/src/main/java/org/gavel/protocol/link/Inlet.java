@@ -403,7 +403,7 @@ final class Inlet {
 
     private void traceDrop(Address from, String reason) {
         if (host.tracing()) {
-            host.trace(new TraceEvent(host.wallClockMs(), self.uid(), "link", TraceKind.DROPPED.word(), Links.NODE_GROUP, PeerId.UNKNOWN.uid(),
+            host.trace(TraceEvent.of(host.wallClockMs(), self.uid(), "link", TraceKind.DROPPED.word(), Links.NODE_GROUP, PeerId.UNKNOWN.uid(),
                     "dropped from " + from + ": " + reason));
         }
     }

@@ -55,7 +55,7 @@ public final class RingNode<S extends RingMachine> {
         LinkSettings linkSettings = LinkSettings.DEFAULTS.withUnacknowledgedMs(timeouts.unacknowledgedMs());
         links = new LinkLayer(host, self, settings.cluster(), new LinkEvents(), linkSettings);
         detector = new FailureDetector(self, host, links, new DetectorEvents(), timeouts);
-        context = new NodeContext(settings, self, host, links, detector, control);
+        context = NodeContext.of(settings, self, host, links, detector, control);
         participant = new RingParticipant<>(context, control, newState);
         router = new MessageRouter(context, participant);
         gate = new InboundGate(links, () -> participant.application().listing(), context);

@@ -110,7 +110,8 @@ final class RingWatch {
                                 log.lastIndex(),
                                 log.committedIndex(),
                                 0,
-                                List.of()));
+                                List.of(),
+                                false));
     }
 
     /** All members answer a manager or a nominee at once. The manager and the members of another group never wait. */

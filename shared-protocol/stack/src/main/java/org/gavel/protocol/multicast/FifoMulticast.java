@@ -387,7 +387,7 @@ public final class FifoMulticast {
 
     private void trace(TraceKind kind, PeerId subject, String sentence) {
         if (host.tracing()) {
-            host.trace(new TraceEvent(
+            host.trace(TraceEvent.of(
                     host.wallClockMs(), self.uid(), "multicast", kind.word(), group, subject.uid(), sentence));
         }
     }

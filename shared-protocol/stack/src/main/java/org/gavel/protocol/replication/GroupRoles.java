@@ -498,7 +498,7 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
         if (host.tracing()) {
             long index = promisers == null ? replica.committedIndex() : replica.lastIndex();
             host.trace(
-                    new TraceEvent(host.wallClockMs(), self.uid(), "replication", kind.word(), group, subject, sentence)
+                    TraceEvent.of(host.wallClockMs(), self.uid(), "replication", kind.word(), group, subject, sentence)
                             .with(links.logNumber(), epoch, index, promisers));
         }
     }

@@ -177,8 +177,8 @@ final class MessageTrace {
     /** A follower applies an entry that its leader told it is committed. */
     void committed(LogEntry entry, long logNumber) {
         if (host.tracingMessages() && Sampling.tells(log, entry.index())) {
-            host.trace(new TraceEvent(host.wallClockMs(), self, "replication", TraceKind.COMMITTED.word(), group, commitFrom, "learns that entry " + entry.index() + " is committed", commitFrom,
-                commitNumber).with(logNumber, epoch, entry.index(), null));
+            host.trace(TraceEvent.ofMessage(host.wallClockMs(), self, "replication", TraceKind.COMMITTED.word(), group, commitFrom, "learns that entry " + entry.index() + " is committed", commitFrom,
+                commitNumber, "").with(logNumber, epoch, entry.index(), null));
         }
     }
 
@@ -228,6 +228,6 @@ final class MessageTrace {
     }
 
     private TraceEvent event(TraceKind kind, String sentence, Uid peer, long number) {
-        return new TraceEvent(host.wallClockMs(), self, "replication", kind.word(), group, peer, sentence, peer, number);
+        return TraceEvent.ofMessage(host.wallClockMs(), self, "replication", kind.word(), group, peer, sentence, peer, number, "");
     }
 }

@@ -96,7 +96,8 @@ final class Successions {
                 Effort.NONE,
                 new Phases(Succession.UNKNOWN, Succession.UNKNOWN, recoveryMs),
                 recoveryMs,
-                occasion);
+                occasion,
+                null);
         onLeader(epoch, self);
         return listener.complete(draft).map(record -> {
             Message.TookOver message = new Message.TookOver(epoch, Compression.compress(TraceJson.write(record), ""));
@@ -146,7 +147,7 @@ final class Successions {
     }
 
     private void report(TraceKind kind, Uid leader, String sentence, long epoch, long index) {
-        TraceEvent event = new TraceEvent(host.wallClockMs(), self, "replication", kind.word(), group, leader, sentence)
+        TraceEvent event = TraceEvent.of(host.wallClockMs(), self, "replication", kind.word(), group, leader, sentence)
                 .with(links.logNumber(), epoch, index, null);
         Kept kept = pending.remove(epoch);
         host.trace(kept == null ? event : withRecord(event, kept));

@@ -56,20 +56,6 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
      */
     public record Facts(long log, long epoch, long index, List<Uid> parties, List<Uid> relays, List<Uid> dead, ElectionRecord election, Discard discard,
                         Succession succession, long recordedAgoMs) {
-        /** Creates the facts of an event that is not about a new leader. */
-        public Facts(long log, long epoch, long index, List<Uid> parties, List<Uid> relays, List<Uid> dead, ElectionRecord election, Discard discard) {
-            this(log, epoch, index, parties, relays, dead, election, discard, null, 0);
-        }
-
-        /** Creates facts without a record. */
-        public Facts(long log, long epoch, long index, List<Uid> parties, List<Uid> relays, List<Uid> dead) {
-            this(log, epoch, index, parties, relays, dead, null, null);
-        }
-
-        /** Creates the facts of an event that is no nomination. */
-        public Facts(long log, long epoch, long index, List<Uid> parties) {
-            this(log, epoch, index, parties, null, null);
-        }
     }
 
     /**
@@ -85,37 +71,14 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
         peerName = peerName == null ? "" : peerName;
     }
 
-    /** Creates an event that has no logical time yet. */
-    public TraceEvent(long atMs, Uid node, String protocol, String kind, long group, Uid subject, String sentence, Uid peer, long message, String peerName,
-                      Facts facts, Entry entry, Finding finding) {
-        this(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, entry, finding, 0, 0);
-    }
-
-    /** Creates an event that is no suspicion or verdict. */
-    public TraceEvent(long atMs, Uid node, String protocol, String kind, long group, Uid subject, String sentence, Uid peer, long message, String peerName,
-                      Facts facts, Entry entry) {
-        this(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, entry, null);
-    }
-
-    /** Creates an event that concerns no log entry. */
-    public TraceEvent(long atMs, Uid node, String protocol, String kind, long group, Uid subject, String sentence, Uid peer, long message, String peerName,
-                      Facts facts) {
-        this(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, facts, null, null);
-    }
-
-    /** The sending or the receipt of a message between two nodes. */
-    public TraceEvent(long atMs, Uid node, String protocol, String kind, long group, Uid subject, String sentence, Uid peer, long message) {
-        this(atMs, node, protocol, kind, group, subject, sentence, peer, message, "", null);
-    }
-
     /** The sending or the receipt of a message between a node and a client, which is called so. */
-    public TraceEvent(long atMs, Uid node, String protocol, String kind, long group, Uid subject, String sentence, Uid peer, long message, String peerName) {
-        this(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, null);
+    public static TraceEvent ofMessage(long atMs, Uid node, String protocol, String kind, long group, Uid subject, String sentence, Uid peer, long message, String peerName) {
+        return new TraceEvent(atMs, node, protocol, kind, group, subject, sentence, peer, message, peerName, null, null, null, 0, 0);
     }
 
     /** An event that is neither the sending nor the receipt of a message. */
-    public TraceEvent(long atMs, Uid node, String protocol, String kind, long group, Uid subject, String sentence) {
-        this(atMs, node, protocol, kind, group, subject, sentence, Uid.NOBODY, 0);
+    public static TraceEvent of(long atMs, Uid node, String protocol, String kind, long group, Uid subject, String sentence) {
+        return ofMessage(atMs, node, protocol, kind, group, subject, sentence, Uid.NOBODY, 0, "");
     }
 
     /** Returns the {@link #kind} as a constant. */
@@ -129,22 +92,22 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
 
     /** The same with what it says as numbers. */
     public TraceEvent with(long log, long epoch, long index, List<Uid> parties) {
-        return with(new Facts(log, epoch, index, parties));
+        return with(new Facts(log, epoch, index, parties, null, null, null, null, null, 0));
     }
 
     /** Returns this nomination with the members that were not candidates. */
     public TraceEvent withMembers(List<Uid> relays, List<Uid> dead) {
-        return with(new Facts(facts.log(), facts.epoch(), facts.index(), facts.parties(), relays, dead));
+        return with(new Facts(facts.log(), facts.epoch(), facts.index(), facts.parties(), relays, dead, null, null, null, 0));
     }
 
     /** Returns this nomination or announcement with the election's record. */
     public TraceEvent withRecord(ElectionRecord election) {
-        return with(new Facts(facts.log(), facts.epoch(), facts.index(), facts.parties(), facts.relays(), facts.dead(), election, null));
+        return with(new Facts(facts.log(), facts.epoch(), facts.index(), facts.parties(), facts.relays(), facts.dead(), election, null, null, 0));
     }
 
     /** Returns this event with the reason why its token was discarded. */
     public TraceEvent withDiscard(Discard why) {
-        return with(new Facts(facts.log(), facts.epoch(), 0, null, null, null, null, why));
+        return with(new Facts(facts.log(), facts.epoch(), 0, null, null, null, null, why, null, 0));
     }
 
     public boolean isDiscard(Discard why) {
@@ -203,7 +166,7 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
      * @param atMs when the newest of it happened
      */
     public static TraceEvent forgotten(long atMs, Uid node, long group) {
-        return new TraceEvent(atMs, node, "monitor", TraceKind.FORGOTTEN.word(), group, Uid.NOBODY, "has discarded some of its earlier events");
+        return TraceEvent.of(atMs, node, "monitor", TraceKind.FORGOTTEN.word(), group, Uid.NOBODY, "has discarded some of its earlier events");
     }
 
     /** See {@link #forgotten(long, Uid, long)}. */

@@ -13,11 +13,6 @@ import org.gavel.protocol.text.Plurals;
  * @param title the title of a hosted event, or null for any other cluster
  */
 public record ClusterListing(String name, int nodes, int machines, boolean secured, boolean compatible, String title) {
-    /** Describes a cluster that is not a hosted event. */
-    public ClusterListing(String name, int nodes, int machines, boolean secured, boolean compatible) {
-        this(name, nodes, machines, secured, compatible, null);
-    }
-
     public boolean isEvent() {
         return title != null;
     }

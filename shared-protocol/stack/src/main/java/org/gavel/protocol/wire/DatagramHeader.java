@@ -48,11 +48,6 @@ public record DatagramHeader(int flags, long cluster, PeerId sender, PeerId rece
     /** In any version: behind the prefix stands a sentence in UTF-8 for people; never answered. */
     public static final int REFUSAL = 128;
 
-    /** Creates the header of a sender that has no logical time. */
-    public DatagramHeader(int flags, long cluster, PeerId sender, PeerId receiver, long link, long sequence, long ackLink, long acked, long ackBitmap) {
-        this(flags, cluster, sender, receiver, link, sequence, ackLink, acked, ackBitmap, 0);
-    }
-
     /** True if it is reliable data. */
     public boolean isData() {
         return sequence > 0 && !has(ANNOUNCE);

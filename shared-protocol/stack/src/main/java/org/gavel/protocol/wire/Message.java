@@ -55,9 +55,6 @@ public sealed interface Message {
     /** Broadcast by a starting node until it is admitted. {@code view} is the foundation it was last in, or NONE. {@code boundTo} is the ring whose users' data it stores, or 0.
      * {@code hearsMany} says that it knows many other searching nodes already, and needs no direct answers. */
     record Hello(NodeRef node, ViewId view, long boundTo, boolean hearsMany) implements Message {
-        public Hello(NodeRef node, ViewId view, long boundTo) {
-            this(node, view, boundTo, false);
-        }
     }
 
     /** Every member answers a Hello; {@code inm} null where the member knows none. */
@@ -101,9 +98,6 @@ public sealed interface Message {
      * @param paused     whether the sender leads, but reaches no quorum
      */
     record Heartbeat(ViewId view, long epoch, long lastIndex, long commitIndex, long timeMs, List<Uid> members, boolean paused) implements Message {
-        public Heartbeat(ViewId view, long epoch, long lastIndex, long commitIndex, long timeMs, List<Uid> members) {
-            this(view, epoch, lastIndex, commitIndex, timeMs, members, false);
-        }
     }
 
     /** Are you this very start? Direct; answered at once by whoever is that peer. */
@@ -164,23 +158,17 @@ public sealed interface Message {
 
     /** Chang and Roberts' token. {@code epoch} is the one to be promised. {@code number} names this hop's copy for its acknowledgement. */
     record Token(ViewId view, long epoch, Uid candidate, Uid initiator, int hops, long number, @OrNull Trail trail) implements Message {
-        public Token(ViewId view, long epoch, Uid candidate, Uid initiator, int hops, long number) {
-            this(view, epoch, candidate, initiator, hops, number, null);
-        }
     }
 
     /** Goes round once behind a winning token. */
     record Elected(ViewId view, long epoch, Uid leader, int hops, long number, @OrNull Trail trail) implements Message {
-        public Elected(ViewId view, long epoch, Uid leader, int hops, long number) {
-            this(view, epoch, leader, hops, number, null);
-        }
     }
 
     /** The record that a token has collected so far. {@code ElectionRecorder} writes and reads the members' marks. {@code ageMs} is that of the election. */
     record Trail(ElectionCause cause, String marks, int sent, int rounds, boolean isWhole, boolean hadNoQuorum, long ageMs) {
         /** The effort is not nested, so that the token of the largest ring fits one datagram. */
-        public Trail(ElectionCause cause, String marks, Succession.Effort effort, long ageMs) {
-            this(cause, marks, effort.messages(), effort.rounds(), effort.isWhole(), effort.hadNoQuorum(), ageMs);
+        public static Trail of(ElectionCause cause, String marks, Succession.Effort effort, long ageMs) {
+            return new Trail(cause, marks, effort.messages(), effort.rounds(), effort.isWhole(), effort.hadNoQuorum(), ageMs);
         }
 
         public Succession.Effort effort() {
@@ -219,9 +207,6 @@ public sealed interface Message {
      * @param nonce that of the receiver's {@link Doubtful}, if the candidate had it before it began this epoch, or else 0
      */
     record Prepare(long epoch, long logId, long configIndex, int round, long nonce) implements Message {
-        public Prepare(long epoch, long logId, long configIndex) {
-            this(epoch, logId, configIndex, 0, 0);
-        }
     }
 
     /**
@@ -234,9 +219,6 @@ public sealed interface Message {
      */
     record Promise(long epoch, long logId, long lastEpoch, long lastIndex, long commitIndex, long snapshotIndex, long timeMs, boolean doubtful, boolean confirmed,
             long earlierEpoch, int round, @OrNull Uid lastLeader, byte[] bytes) implements Carrier {
-        public Promise(long epoch, long logId, long lastEpoch, long lastIndex, long commitIndex, long snapshotIndex, long timeMs, byte[] bytes) {
-            this(epoch, logId, lastEpoch, lastIndex, commitIndex, snapshotIndex, timeMs, false, false, 0, 0, null, bytes);
-        }
         public Trust trust() { return !doubtful ? Trust.TRUSTED : confirmed ? Trust.CONFIRMED : Trust.DOUBTFUL; }
         @Override public Promise withBytes(byte[] b) { return new Promise(epoch, logId, lastEpoch, lastIndex, commitIndex, snapshotIndex, timeMs, doubtful, confirmed, earlierEpoch, round, lastLeader, b); }
     }
@@ -333,9 +315,6 @@ public sealed interface Message {
 
     /** Renews a watcher's subscription for {@code forMs}; {@code traces}: events too, not only statuses. {@code atMs} is the watcher's wall clock. */
     record Subscribe(long forMs, boolean traces, long atMs) implements Message {
-        public Subscribe(long forMs, boolean traces) {
-            this(forMs, traces, 0);
-        }
     }
 
     /**
@@ -364,10 +343,6 @@ public sealed interface Message {
 
     /** Asks one incarnation of a node for an {@link InjectedFault}. {@code fault} is the word of its kind. */
     record Fault(long requestId, PeerId target, String fault, long forMs, List<Uid> peers, int percent, long delayMs) implements Message {
-        public Fault(long requestId, PeerId target, String fault, long forMs) {
-            this(requestId, target, fault, forMs, List.of(), 0, 0);
-        }
-
         @Override
         public boolean needsSignature() {
             return true;

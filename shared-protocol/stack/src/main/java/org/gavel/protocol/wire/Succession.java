@@ -46,21 +46,6 @@ public record Succession(
 
     public static final ElectionRecord NO_ELECTION = new ElectionRecord(ElectionCause.NONE, Map.of());
 
-    /** Creates a record without the winner's own times. */
-    public Succession(
-            long epoch,
-            Uid leader,
-            Uid former,
-            long formerEpoch,
-            long adoptedIndex,
-            ElectionRecord election,
-            Effort effort,
-            Phases phases,
-            long sinceAgoMs,
-            Occasion occasion) {
-        this(epoch, leader, former, formerEpoch, adoptedIndex, election, effort, phases, sinceAgoMs, occasion, null);
-    }
-
     /**
      * What the winner's clock alone has measured, counted back from this record. These times are exact on any network.
      *

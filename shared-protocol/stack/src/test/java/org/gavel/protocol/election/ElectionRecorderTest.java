@@ -64,7 +64,7 @@ class ElectionRecorderTest {
                             .containsEntry(silent.uid(), Part.SILENT);
                 });
         long wide = Long.MIN_VALUE;
-        Message.Trail trail = new Message.Trail(
+        Message.Trail trail = Message.Trail.of(
                 failed(SILENCE, 86_400_000, 86_400_000),
                 marks.get(0),
                 new Succession.Effort(99_999, 999, false, false),

@@ -55,7 +55,7 @@ class LcrElectionFaultTest {
         first.party.pass(() -> first.dead(new Uid(2)));
         NodeRef second = cluster.member(2).party.ref();
         long before = first.election.status().epoch();
-        first.party.pass(() -> first.election.onMessage(second.peer(), new Message.Elected(VIEW, before + 1, second.uid(), 1, 7)));
+        first.party.pass(() -> first.election.onMessage(second.peer(), new Message.Elected(VIEW, before + 1, second.uid(), 1, 7, null)));
         cluster.network.runFor(5);
         assertThat(cluster.nominees().get(before + 2)).as("alone, in the epoch behind: %s", first.election.status()).containsExactly(first.uid());
     }
@@ -68,7 +68,7 @@ class LcrElectionFaultTest {
 
         candidate.party.pass(() -> {
             retry.run();
-            candidate.election.onMessage(cluster.member(1).party.ref().peer(), new Message.Token(VIEW, 1, candidate.uid(), candidate.uid(), 2, 7));
+            candidate.election.onMessage(cluster.member(1).party.ref().peer(), new Message.Token(VIEW, 1, candidate.uid(), candidate.uid(), 2, 7, null));
         });
 
         assertThat(candidate.nominated).containsExactly(1L);
@@ -405,7 +405,7 @@ class LcrElectionFaultTest {
         ElectionCluster cluster = ElectionCluster.of(4, 9, 2);
         NodeRef from = cluster.member(2).party.ref();
         LcrElection election = cluster.member(4).election;
-        election.onMessage(from.peer(), new Message.Token(VIEW, 1, new Uid(9), new Uid(9), 7, 1));
+        election.onMessage(from.peer(), new Message.Token(VIEW, 1, new Uid(9), new Uid(9), 7, 1, null));
         assertThat(election.isRunning()).isFalse();
         assertThat(election.counters().dropped()).isEqualTo(1);
     }
@@ -415,8 +415,8 @@ class LcrElectionFaultTest {
         ElectionCluster cluster = ElectionCluster.of(4, 9, 2);
         NodeRef from = cluster.member(2).party.ref();
         LcrElection election = cluster.member(4).election;
-        election.onMessage(from.peer(), new Message.Elected(VIEW, 1, new Uid(2), 1, 1));
-        election.onMessage(from.peer(), new Message.Token(VIEW, 1, new Uid(9), new Uid(9), 1, 2));
+        election.onMessage(from.peer(), new Message.Elected(VIEW, 1, new Uid(2), 1, 1, null));
+        election.onMessage(from.peer(), new Message.Token(VIEW, 1, new Uid(9), new Uid(9), 1, 2, null));
         assertThat(election.status().state()).isEqualTo(ElectionState.DECIDED);
         assertThat(election.status().swallowed()).isEqualTo(1);
         assertThat(election.counters().tokensSent()).isZero();
@@ -439,7 +439,7 @@ class LcrElectionFaultTest {
     void shouldRefuseEpochsBeyondCounting() {
         ElectionCluster cluster = ElectionCluster.of(4, 9);
         NodeRef from = cluster.member(9).party.ref();
-        cluster.member(4).election.onMessage(from.peer(), new Message.Token(VIEW, Long.MAX_VALUE, new Uid(9), new Uid(9), 1, 1));
+        cluster.member(4).election.onMessage(from.peer(), new Message.Token(VIEW, Long.MAX_VALUE, new Uid(9), new Uid(9), 1, 1, null));
         assertThat(cluster.member(4).election.isRunning()).isFalse();
     }
 

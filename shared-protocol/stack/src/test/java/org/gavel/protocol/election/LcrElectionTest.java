@@ -263,7 +263,7 @@ class LcrElectionTest {
     void shouldIgnoreMembersOfNoRing() {
         ElectionCluster cluster = ElectionCluster.of(1, 2);
         NodeRef stranger = VirtualNetwork.node(99, 99);
-        cluster.member(1).election.onMessage(stranger.peer(), new Message.Token(VIEW, 9, stranger.uid(), stranger.uid(), 1, 1));
+        cluster.member(1).election.onMessage(stranger.peer(), new Message.Token(VIEW, 9, stranger.uid(), stranger.uid(), 1, 1, null));
         assertThat(cluster.member(1).election.isRunning()).isFalse();
         assertThat(cluster.member(1).election.counters().dropped()).isEqualTo(1);
     }
@@ -318,8 +318,8 @@ class LcrElectionTest {
         ElectionCluster.Member first = cluster.member(1);
         NodeRef third = cluster.member(3).party.ref();
         NodeRef fourth = cluster.member(4).party.ref();
-        first.party.pass(() -> first.election.onMessage(fourth.peer(), new Message.Token(VIEW, 1, fourth.uid(), fourth.uid(), 1, 1)));
-        first.party.pass(() -> first.election.onMessage(third.peer(), new Message.Elected(VIEW, 1, third.uid(), 1, 1)));
+        first.party.pass(() -> first.election.onMessage(fourth.peer(), new Message.Token(VIEW, 1, fourth.uid(), fourth.uid(), 1, 1, null)));
+        first.party.pass(() -> first.election.onMessage(third.peer(), new Message.Elected(VIEW, 1, third.uid(), 1, 1, null)));
         first.party.pass(() -> first.dead(fourth.uid()));
         assertThat(first.election.status()).satisfies(status -> {
             assertThat(status.epoch()).isEqualTo(1);
@@ -334,7 +334,7 @@ class LcrElectionTest {
         cluster.member(4).party.crash();
         cluster.tellDead(fourth.uid());
         ElectionCluster.Member first = cluster.member(1);
-        first.party.pass(() -> first.election.onMessage(fourth.peer(), new Message.Token(VIEW, 1, fourth.uid(), fourth.uid(), 1, 1)));
+        first.party.pass(() -> first.election.onMessage(fourth.peer(), new Message.Token(VIEW, 1, fourth.uid(), fourth.uid(), 1, 1, null)));
         cluster.network.runFor(20);
         assertThat(cluster.member(3).nominated).isNotEmpty();
     }
@@ -346,7 +346,7 @@ class LcrElectionTest {
         NodeRef second = cluster.member(2).party.ref();
         last.party.pass(() -> last.dead(second.uid()));
         for (int epoch = 1; epoch <= 2; epoch++) {
-            Message token = new Message.Token(VIEW, epoch, second.uid(), second.uid(), 1, epoch);
+            Message token = new Message.Token(VIEW, epoch, second.uid(), second.uid(), 1, epoch, null);
             last.party.pass(() -> last.election.onMessage(second.peer(), token));
         }
         cluster.member(2).party.crash();

@@ -64,7 +64,7 @@ final class RingNode implements LinkListener, DetectorListener, ElectionListener
     }
 
     private void announce() {
-        Message beat = new Message.Heartbeat(VIEW, leader.equals(ref.uid()) ? servingEpoch : 0, 0, 0, 0, List.of());
+        Message beat = new Message.Heartbeat(VIEW, leader.equals(ref.uid()) ? servingEpoch : 0, 0, 0, 0, List.of(), false);
         ring.stream().filter(member -> !member.equals(ref)).forEach(member -> links.sendUnreliable(member, Links.RING_GROUP, beat));
     }
 

@@ -41,7 +41,7 @@ final class DetectorPair {
 
         @Override public void onBeat() {
             beats++;
-            beatsTo.forEach(to -> party.sendUnreliable(to, 1, new Message.Heartbeat(org.gavel.protocol.identity.ViewId.NONE, 0, 0, 0, 0, List.of())));
+            beatsTo.forEach(to -> party.sendUnreliable(to, 1, new Message.Heartbeat(org.gavel.protocol.identity.ViewId.NONE, 0, 0, 0, 0, List.of(), false)));
         }
 
         @Override public void onSuspicionChanged(NodeRef peer) {

@@ -17,7 +17,7 @@ class ReceiveHalfTest {
     private final EarlyBytes earlyBytes = new EarlyBytes();
 
     private static Judgement arrive(ReceiveHalf half, int link, long sequence) {
-        return half.judge(new DatagramHeader(DatagramHeader.OPEN, 1, new PeerId(new Uid(1), 1), new PeerId(new Uid(2), 1), link, sequence, 0, 0, 0),
+        return half.judge(new DatagramHeader(DatagramHeader.OPEN, 1, new PeerId(new Uid(1), 1), new PeerId(new Uid(2), 1), link, sequence, 0, 0, 0, 0),
                 new byte[BYTES], BYTES);
     }
 

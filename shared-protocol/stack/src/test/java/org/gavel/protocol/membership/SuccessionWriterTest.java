@@ -40,14 +40,14 @@ class SuccessionWriterTest {
 
     private static Succession recordOfTallySince(long firstEpoch) {
         Host host = new SimulatedNetwork(1).newHost("amber");
-        NodeContext context = new NodeContext(null, null, host, null, null, refusal -> {});
+        NodeContext context = NodeContext.of(null, null, host, null, null, refusal -> {});
         ElectionRecord election =
                 new ElectionRecord(ElectionCause.NONE, Map.of(WINNER, Part.CANDIDATE, new Uid(5), Part.CANDIDATE));
         SuccessionWriter writer = new SuccessionWriter(context);
         writer.onNominated(new ElectionResult(
                 election, new Effort(9, 2, true, false), WINNER, firstEpoch, 660, 660, host.nowMs()));
         Succession draft = new Succession(
-                3, WINNER, new Uid(8), 2, 25, Succession.NO_ELECTION, Effort.NONE, Phases.NONE, 0, Occasion.NONE);
+                3, WINNER, new Uid(8), 2, 25, Succession.NO_ELECTION, Effort.NONE, Phases.NONE, 0, Occasion.NONE, null);
         return writer.complete(draft, new LastLeader(context, new Uid(9), 1));
     }
 }

@@ -47,7 +47,7 @@ class VerdictsTest {
             ref = new NodeRef(new Uid(uid), 100, host.address(), name, ProcessIdentity.UNKNOWN);
             LinkLayer links = new LinkLayer(host, ref, "gavel", this);
             FailureDetector detector = new FailureDetector(ref, host, links, this, new HeartbeatSettings(RingSettings.HEARTBEAT_MS, true));
-            verdicts = new Verdicts(new NodeContext(null, ref, host, links, detector, refusal -> { }), links, Runnable::run, verdict -> heard.add(verdict.dead().name()), VerdictWatcher.NOBODY);
+            verdicts = new Verdicts(NodeContext.of(null, ref, host, links, detector, refusal -> { }), links, Runnable::run, verdict -> heard.add(verdict.dead().name()), VerdictWatcher.NOBODY);
             host.start(links);
         }
 

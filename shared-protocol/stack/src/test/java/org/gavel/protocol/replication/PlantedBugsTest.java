@@ -259,8 +259,8 @@ class PlantedBugsTest extends ScenarioLab {
             }
         };
         long known = n(3).group.committedConfiguration().index();
-        n(3).run(() -> n(3).group.onMessage(n(5).ref.peer(), n(5).ref, new Message.Prepare(9, 1, known)));
-        n(3).run(() -> n(3).group.onMessage(n(4).ref.peer(), n(4).ref, new Message.Prepare(8, 1, known)));
+        n(3).run(() -> n(3).group.onMessage(n(5).ref.peer(), n(5).ref, new Message.Prepare(9, 1, known, 0, 0)));
+        n(3).run(() -> n(3).group.onMessage(n(4).ref.peer(), n(4).ref, new Message.Prepare(8, 1, known, 0, 0)));
         c.run(20);
         assertThat(answers).hasSize(1);
         Message.Promise promise = (Message.Promise) answers.get(0);
@@ -327,7 +327,7 @@ class PlantedBugsTest extends ScenarioLab {
         only(n(2), again);
         n(2).run(() -> n(2).group.takeOver(2));
         c.run(5);
-        n(2).run(() -> n(2).group.onMessage(again.ref.peer(), again.ref, new Message.Promise(2, again.group.logId(), 0, 0, 0, 0, 0, new byte[0])));
+        n(2).run(() -> n(2).group.onMessage(again.ref.peer(), again.ref, new Message.Promise(2, again.group.logId(), 0, 0, 0, 0, 0, false, false, 0, 0, null, new byte[0])));
         c.run(50);
         assertThat(n(2).group.status().role()).isEqualTo(GroupStatus.Role.CANDIDATE);
     }
@@ -335,15 +335,15 @@ class PlantedBugsTest extends ScenarioLab {
     @Test
     void shouldKeepItsPromiseAcrossARestart() {
         threeOfFive(13);
-        n(3).run(() -> n(3).group.onMessage(n(1).ref.peer(), n(1).ref, new Message.Prepare(5, 1, 0)));
+        n(3).run(() -> n(3).group.onMessage(n(1).ref.peer(), n(1).ref, new Message.Prepare(5, 1, 0, 0, 0)));
         c.run(10);
         n(3).host.crash();
         TestNode again = c.restart(n(3), true);
         assertThat(again.group.promisedEpoch()).isEqualTo(5);
         List<Message> answers = new ArrayList<>();
         c.tap = (node, m) -> answers.add(m);
-        again.run(() -> again.group.onMessage(n(2).ref.peer(), n(2).ref, new Message.Prepare(5, 1, 0)));
-        again.run(() -> again.group.onMessage(n(2).ref.peer(), n(2).ref, new Message.Prepare(4, 1, 0)));
+        again.run(() -> again.group.onMessage(n(2).ref.peer(), n(2).ref, new Message.Prepare(5, 1, 0, 0, 0)));
+        again.run(() -> again.group.onMessage(n(2).ref.peer(), n(2).ref, new Message.Prepare(4, 1, 0, 0, 0)));
         c.run(20);
         assertThat(answers).hasSize(2).allMatch(m -> m instanceof Message.PromiseRefused r && r.promisedEpoch() == 5);
     }

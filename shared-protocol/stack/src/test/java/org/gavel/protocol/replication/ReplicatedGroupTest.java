@@ -152,7 +152,7 @@ class ReplicatedGroupTest {
         assertThat(candidate.events).as("one has not answered").isEmpty();
         TestNode promiser = c.node(2);
         candidate.run(() -> candidate.group.onMessage(promiser.ref.peer(), promiser.ref,
-                new Message.Promise(1, promiser.group.logId(), 0, 1, 0, 0, 0, EntryBytes.ofConfigurations(List.of(base, later)))));
+                new Message.Promise(1, promiser.group.logId(), 0, 1, 0, 0, 0, false, false, 0, 0, null, EntryBytes.ofConfigurations(List.of(base, later)))));
         c.run(20);
         assertThat(candidate.events).as("without waiting for the time limit").anyMatch(e -> e.startsWith("failed 1"));
     }

@@ -12,7 +12,7 @@ class TraceKindTest {
     @ParameterizedTest
     @CsvSource({"dead, DEAD", "take-over-failed, TAKE_OVER_FAILED", "from-another-version, OTHER"})
     void shouldKeepTheWordOfAnyKindInJson(String word, TraceKind kind) throws MalformedException {
-        String json = TraceJson.write(List.of(new TraceEvent(1, new Uid(7), "ring", word, 1, Uid.NOBODY, "text")));
+        String json = TraceJson.write(List.of(TraceEvent.of(1, new Uid(7), "ring", word, 1, Uid.NOBODY, "text")));
 
         List<TraceEvent> read = TraceJson.readEvents(json);
 

@@ -49,7 +49,7 @@ class CodecFuzzTest {
         byte[][] good = new byte[4 * WireTypes.all().size()][];
         for (int i = 0; i < good.length; i++) {
             byte[] buffer = new byte[DatagramCodec.DATAGRAM_BYTES_MAX];
-            new DatagramHeader(0, CLUSTER, new PeerId(new Uid(1), 1), new PeerId(new Uid(2), 2), 1, 1, 0, 0, 0).write(buffer);
+            new DatagramHeader(0, CLUSTER, new PeerId(new Uid(1), 1), new PeerId(new Uid(2), 2), 1, 1, 0, 0, 0, 0).write(buffer);
             int end = DatagramHeader.BYTES;
             for (int m = 0; m <= i % 3; m++) {
                 byte[] frame = codec.encode(i, samples.of(WireTypes.all().get((i + m) % WireTypes.all().size())));

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DatagramCodecTest {
     private static final long CLUSTER = DatagramCodec.clusterId("gavel");
     private static final DatagramHeader HEADER = new DatagramHeader(DatagramHeader.ACK, CLUSTER, new PeerId(new Uid(-1), 5),
-            new PeerId(new Uid(2), 6), 7, Long.MAX_VALUE, 8, 9, -10);
+            new PeerId(new Uid(2), 6), 7, Long.MAX_VALUE, 8, 9, -10, 0);
 
     private static byte[] datagram(DatagramHeader header) {
         byte[] bytes = new byte[DatagramHeader.BYTES];
@@ -52,14 +52,14 @@ class DatagramCodecTest {
     @Test
     void shouldRefuseHeadersWhoseNumbersMakeNoSense() {
         PeerId me = HEADER.receiver();
-        refuses(new DatagramHeader(0, CLUSTER, PeerId.UNKNOWN, me, 0, 0, 0, 0, 0));
-        refuses(new DatagramHeader(DatagramHeader.SEALED, CLUSTER, HEADER.sender(), me, 0, 0, 0, 0, 0));
-        refuses(new DatagramHeader(0, CLUSTER, HEADER.sender(), me, 1, 0, 0, 0, 0));
-        refuses(new DatagramHeader(0, CLUSTER, HEADER.sender(), me, 0, 1, 0, 0, 0));
-        refuses(new DatagramHeader(0, CLUSTER, HEADER.sender(), me, -1, 1, 0, 0, 0));
-        refuses(new DatagramHeader(0, CLUSTER, HEADER.sender(), me, 1, -1, 0, 0, 0));
-        refuses(new DatagramHeader(0, CLUSTER, HEADER.sender(), me, 0, 0, 1, -1, 0));
-        refuses(new DatagramHeader(0, CLUSTER, HEADER.sender(), PeerId.UNKNOWN, 1, 1, 0, 0, 0));
+        refuses(new DatagramHeader(0, CLUSTER, PeerId.UNKNOWN, me, 0, 0, 0, 0, 0, 0));
+        refuses(new DatagramHeader(DatagramHeader.SEALED, CLUSTER, HEADER.sender(), me, 0, 0, 0, 0, 0, 0));
+        refuses(new DatagramHeader(0, CLUSTER, HEADER.sender(), me, 1, 0, 0, 0, 0, 0));
+        refuses(new DatagramHeader(0, CLUSTER, HEADER.sender(), me, 0, 1, 0, 0, 0, 0));
+        refuses(new DatagramHeader(0, CLUSTER, HEADER.sender(), me, -1, 1, 0, 0, 0, 0));
+        refuses(new DatagramHeader(0, CLUSTER, HEADER.sender(), me, 1, -1, 0, 0, 0, 0));
+        refuses(new DatagramHeader(0, CLUSTER, HEADER.sender(), me, 0, 0, 1, -1, 0, 0));
+        refuses(new DatagramHeader(0, CLUSTER, HEADER.sender(), PeerId.UNKNOWN, 1, 1, 0, 0, 0, 0));
         assertThatThrownBy(() -> DatagramCodec.header(datagram(HEADER), 83)).hasMessage("a datagram of 83 bytes ends within its header");
     }
 
@@ -98,7 +98,7 @@ class DatagramCodecTest {
 
     @Test
     void shouldRefuseFragmentsThatDoNotFitTheirMessage() throws MalformedException {
-        DatagramHeader header = new DatagramHeader(DatagramHeader.FRAGMENT, CLUSTER, HEADER.sender(), HEADER.receiver(), 1, 1, 0, 0, 0);
+        DatagramHeader header = new DatagramHeader(DatagramHeader.FRAGMENT, CLUSTER, HEADER.sender(), HEADER.receiver(), 1, 1, 0, 0, 0, 0);
         byte[] bytes = new byte[DatagramCodec.DATAGRAM_BYTES_MAX];
         int end = DatagramCodec.putFragment(bytes, DatagramHeader.BYTES, 1, new byte[5000], DatagramCodec.FRAGMENT_BYTES_MAX, DatagramCodec.FRAGMENT_BYTES_MAX);
         assertThat(end).isEqualTo(DatagramCodec.DATAGRAM_BYTES_MAX);

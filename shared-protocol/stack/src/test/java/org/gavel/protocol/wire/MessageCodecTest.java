@@ -68,7 +68,7 @@ class MessageCodecTest {
 
     @Test
     void shouldWriteNumbersInTheOrderOfTheirRecord() {
-        byte[] frame = codec.encode(3, new Message.Heartbeat(new ViewId(1, 2, 3), 4, 5, 6, 7, List.of(new Uid(-8))));
+        byte[] frame = codec.encode(3, new Message.Heartbeat(new ViewId(1, 2, 3), 4, 5, 6, 7, List.of(new Uid(-8)), false));
 
         assertThat(ByteBuffer.wrap(frame, 13, frame.length - 13).asLongBuffer()).isEqualTo(LongBuffer.wrap(new long[] {1, 2, 3, 4, 5, 6, 7, 0, -8}));
     }
@@ -76,7 +76,7 @@ class MessageCodecTest {
     @Test
     void shouldReadJsonInAnyLegalSpelling() throws MalformedException {
         assertThat(read(MessageType.PREPARE, " { \"logId\" : -5, \"configIndex\":9223372036854775807,\n\"epoch\":-9223372036854775808, \"round\":0,\"nonce\":0, \"later\":[{}] } "))
-                .isEqualTo(new Message.Prepare(Long.MIN_VALUE, -5, Long.MAX_VALUE));
+                .isEqualTo(new Message.Prepare(Long.MIN_VALUE, -5, Long.MAX_VALUE, 0, 0));
     }
 
     @Test

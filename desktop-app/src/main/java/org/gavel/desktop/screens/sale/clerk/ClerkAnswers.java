@@ -113,8 +113,7 @@ final class ClerkAnswers {
     }
 
     private static String next(SaleModel sale) {
-        boolean more =
-                sale.info().saleWay() == SaleWay.LIVE && !sale.upcomingLots().isEmpty();
+        boolean more = sale.info().way() == SaleWay.LIVE && !sale.upcomingLots().isEmpty();
         return more ? " Press N for the next lot." : "";
     }
 

@@ -108,7 +108,7 @@ final class ClerkController {
         }
         LotInfo front = now.info().inFront();
         long cents = front != null && front.isOpen() ? front.minimumCents() : -1;
-        if (front != null && front.paddle() == last.paddle() && front.priceCents() == last.amountCents()) {
+        if (front != null && front.highBidder().paddle() == last.paddle() && front.priceCents() == last.amountCents()) {
             askingPrice.showKnown(cents);
         } else {
             askingPrice.show(cents, clockMs.getAsLong());

@@ -49,7 +49,7 @@ public final class ClerkDialogs {
         long open = sale.get().rows().stream().filter(row -> row.lot().isOpen()).count();
         String text = Plurals.count(open, "lot is", "lots are")
                 + " open. A lot is sold to its high bidder, or passed if it has no bid or misses its reserve."
-                + (sale.get().info().saleWay() == SaleWay.SILENT ? " This ends the sale." : "");
+                + (sale.get().info().way() == SaleWay.SILENT ? " This ends the sale." : "");
         Dialogs.confirm(
                 desk,
                 new Question("sale-close-all", "Close all open lots now?", text, "Close the lots", CANCEL),
@@ -187,7 +187,7 @@ public final class ClerkDialogs {
     public void admit() {
         List<BidderInfo> candidates = sale.get().info().bidders().stream()
                 .filter(one -> !Participant.isInTheRoom(Uid.parseHex(one.uid())))
-                .filter(one -> !sale.get().info().clerks().contains(one.uid()))
+                .filter(one -> !sale.get().info().desk().clerks().contains(one.uid()))
                 .toList();
         if (candidates.isEmpty()) {
             desk.notify(Notice.warning(
@@ -217,7 +217,7 @@ public final class ClerkDialogs {
     }
 
     public void closeOrOpenDesk() {
-        if (sale.get().info().deskClosed()) {
+        if (sale.get().info().desk().closed()) {
             send(SaleWord.openDesk());
             return;
         }
@@ -231,12 +231,12 @@ public final class ClerkDialogs {
 
     /** A silent sale ends with its last lot, and cannot end before it. */
     public void end() {
-        if (sale.get().info().saleWay() == SaleWay.SILENT
+        if (sale.get().info().way() == SaleWay.SILENT
                 && sale.get().rows().stream().anyMatch(row -> row.lot().isOpen())) {
             closeAll();
             return;
         }
-        if (sale.get().info().saleWay() == SaleWay.LIVE
+        if (sale.get().info().way() == SaleWay.LIVE
                 && sale.get().rows().stream().anyMatch(row -> row.lot().isOpen())) {
             desk.notify(Notice.warning(
                     "A lot is still open", "On the Clerk tab, press S to sell it or P to pass it. Then end the sale."));

@@ -46,7 +46,7 @@ public enum ClerkKey {
 
     /** Returns whether the key applies to this sale. For example, Sold does not apply if lots close by the clock. */
     boolean appliesTo(SaleModel sale) {
-        return !sale.isOver() && appliesTo(sale.info().saleWay(), sale.info().phase());
+        return !sale.isOver() && appliesTo(sale.info().way(), sale.info().phase());
     }
 
     private boolean appliesTo(SaleWay way, SalePhase phase) {
@@ -60,7 +60,8 @@ public enum ClerkKey {
     String title(SaleModel sale) {
         LotRow front = sale.currentLot();
         return switch (this) {
-            case GOING -> front != null && front.lot().isOpen() && front.lot().calls() > 0 ? "Going twice" : title;
+            case GOING ->
+                front != null && front.lot().isOpen() && front.lot().timing().calls() > 0 ? "Going twice" : title;
             case NEXT ->
                 switch (SaleStep.of(sale.info())) {
                     case START -> "Start";

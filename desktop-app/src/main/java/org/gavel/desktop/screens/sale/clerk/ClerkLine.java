@@ -52,7 +52,7 @@ final class ClerkLine {
     }
 
     private static boolean isSilent(SaleModel sale) {
-        return sale.info().saleWay() == SaleWay.SILENT;
+        return sale.info().way() == SaleWay.SILENT;
     }
 
     /**

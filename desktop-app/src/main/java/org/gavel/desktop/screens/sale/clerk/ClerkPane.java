@@ -282,7 +282,8 @@ public final class ClerkPane extends HBox implements SaleTab {
             work.getChildren().add(work.getChildren().indexOf(entry) + 1, answer);
         }
         whyNoClerk.setText(whyNoClerk());
-        becomeClerk.setDisable(desk.readOnly() || sale.isOver() || sale.info().deskClosed());
+        becomeClerk.setDisable(
+                desk.readOnly() || sale.isOver() || sale.info().desk().closed());
         LotRow front = sale.isOver() ? null : sale.currentLot();
         boolean open = front != null && front.lot().isOpen();
         lot.setText(ReadingOrder.leftToRight(
@@ -369,7 +370,7 @@ public final class ClerkPane extends HBox implements SaleTab {
     }
 
     private String whyNoClerk() {
-        if (sale.info().deskClosed()) {
+        if (sale.info().desk().closed()) {
             return "The organiser has closed the desk. Ask a clerk to admit you"
                     + (sale.myPaddle() == 0 ? "." : ", and say that you are paddle " + sale.myPaddle() + ".");
         }
@@ -396,7 +397,9 @@ public final class ClerkPane extends HBox implements SaleTab {
                                 + sale.names().highBidderWithPaddle(front.lot());
         String reserve =
                 Boolean.FALSE.equals(front.lot().reserveMet()) && front.lot().isOpen() ? " · reserve not met" : "";
-        return (front.lot().isOpen() || front.lot().isSold() ? who : front.lot().state())
+        return (front.lot().isOpen() || front.lot().isSold()
+                        ? who
+                        : front.lot().phase().word())
                 + reserve
                 + (calls.isEmpty() ? "" : " · " + calls);
     }
@@ -408,7 +411,7 @@ public final class ClerkPane extends HBox implements SaleTab {
                 ? ClerkKey.BREAK
                 : front == null || !front.lot().isOpen()
                         ? ClerkKey.NEXT
-                        : !running || front.lot().calls() < 2
+                        : !running || front.lot().timing().calls() < 2
                                 ? ClerkKey.GOING
                                 : front.lot().bids() == 0 && front.lot().soldCents() == 0
                                                 || Boolean.FALSE.equals(

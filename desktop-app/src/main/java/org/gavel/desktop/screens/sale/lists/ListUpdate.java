@@ -47,7 +47,7 @@ final class ListUpdate {
     List<String> notes() {
         return list == null
                 ? List.of()
-                : list.noteFor(sale.info().saleWay()).stream()
+                : list.noteFor(sale.info().way()).stream()
                         .map(LedgerModel::sentence)
                         .toList();
     }

@@ -83,7 +83,7 @@ final class LotEditor {
             field.setText(part.text(lot, currency, MoneyFormat.notation()));
             fields.put(part, field);
         }
-        if (sale.saleWay() == SaleWay.LIVE) {
+        if (sale.way() == SaleWay.LIVE) {
             fields.get(LotPart.BUY_NOW).setPromptText("Not in a live sale");
         }
         number.setText(lot == null ? LotEdit.nextNumber(sale) : lot.number());

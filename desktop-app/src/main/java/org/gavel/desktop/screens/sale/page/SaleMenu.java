@@ -48,7 +48,7 @@ final class SaleMenu extends MenuButton {
         clerkItem("Restore a withdrawn lot…", () -> !clerk.withdrawnLots().isEmpty(), clerk::restore);
         clerkItem("Change the title…", () -> sale.get().totals().bids() == 0, clerk::changeTitle);
         clerkItem("Change the currency…", () -> sale.get().totals().bids() == 0, clerk::changeCurrency);
-        clerkItem("Set the closing time…", () -> sale.get().info().saleWay() == SaleWay.SILENT, clerk::setClosingTime);
+        clerkItem("Set the closing time…", () -> sale.get().info().way() == SaleWay.SILENT, clerk::setClosingTime);
         clerkItem("Move the end…", this::hasRunningClock, clerk::moveEnd);
         clerkItem("Close all lots now…", this::hasRunningClock, clerk::closeAll);
         getItems().add(new SeparatorMenuItem());
@@ -60,10 +60,10 @@ final class SaleMenu extends MenuButton {
             cancel.setDisable(
                     desk.readOnly() || !sale.get().isClerk() && desk.event().isEmpty());
             // All staff of an event may be clerks. Only a desk that was closed from a terminal needs these two.
-            boolean guarded = desk.event().isEmpty() || sale.get().info().deskClosed();
+            boolean guarded = desk.event().isEmpty() || sale.get().info().desk().closed();
             admit.setVisible(guarded);
             closeDesk.setVisible(guarded);
-            closeDesk.setText(sale.get().info().deskClosed() ? "Open the desk" : "Close the desk…");
+            closeDesk.setText(sale.get().info().desk().closed() ? "Open the desk" : "Close the desk…");
             clerkItems.forEach((item, applies) -> item.setDisable(!mayChange() || !applies.getAsBoolean()));
         });
     }
@@ -74,7 +74,7 @@ final class SaleMenu extends MenuButton {
 
     private boolean hasRunningClock() {
         return sale.get().rows().stream()
-                .anyMatch(row -> row.lot().isOpen() && row.lot().endsAtMs() != 0);
+                .anyMatch(row -> row.lot().isOpen() && row.lot().timing().endsAtMs() != 0);
     }
 
     private MenuItem clerkItem(String text, BooleanSupplier applies, Runnable action) {

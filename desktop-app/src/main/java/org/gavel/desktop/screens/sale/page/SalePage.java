@@ -180,7 +180,7 @@ public final class SalePage extends VBox {
                 switch (step) {
                     case RESULTS -> Tab.RESULTS;
                     case ADD_LOT -> Tab.LOTS;
-                    default -> of.isClerk() && of.info().saleWay() == SaleWay.LIVE ? Tab.CLERK : Tab.LOTS;
+                    default -> of.isClerk() && of.info().way() == SaleWay.LIVE ? Tab.CLERK : Tab.LOTS;
                 });
         focus();
         if (step == SaleStep.ADD_LOT) {
@@ -265,7 +265,7 @@ public final class SalePage extends VBox {
         return switch (sale.info().phase()) {
             case PREPARED -> "not started";
             case FINISHED -> "ended";
-            case RUNNING, PAUSED -> sale.info().state();
+            case RUNNING, PAUSED -> sale.info().phase().word();
         };
     }
 

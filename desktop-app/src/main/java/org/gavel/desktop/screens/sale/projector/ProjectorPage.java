@@ -54,7 +54,7 @@ record ProjectorPage(String caption, String bidderHeading, String priceHeading, 
     static boolean endTogether(SaleInfo sale) {
         return sale.lots().stream()
                         .filter(LotInfo::isOpen)
-                        .mapToLong(LotInfo::endsAtMs)
+                        .mapToLong(lot -> lot.timing().endsAtMs())
                         .distinct()
                         .count()
                 <= 1;
@@ -68,9 +68,9 @@ record ProjectorPage(String caption, String bidderHeading, String priceHeading, 
         if (lot.hasFixedPrice()) {
             return new Line(lot, stock(words, lot.fixedPrice()), words.text("projector.each"), price, true, clock);
         }
-        return lot.leader() == null
+        return lot.highBidder().isNobody()
                 ? new Line(lot, words.text("state.noBids"), words.text("projector.from"), price, true, clock)
-                : new Line(lot, Integer.toString(lot.paddle()), "", price, false, clock);
+                : new Line(lot, Integer.toString(lot.highBidder().paddle()), "", price, false, clock);
     }
 
     /** Says how many of a lot with a fixed price are left, or how many have been bought if there is no limit. */

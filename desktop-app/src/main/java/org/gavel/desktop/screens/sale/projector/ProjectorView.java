@@ -69,7 +69,7 @@ record ProjectorView(
                             + words.text(
                                     "projector.lotCount", "number", info.lots().size()));
         }
-        if (info.saleWay() == SaleWay.SILENT) {
+        if (info.way() == SaleWay.SILENT) {
             return silent(words, event, sale, ProjectorPage.ofOpenLots(words, sale, saleName, nowMs), nowMs, localNow);
         }
         if (front == null) {
@@ -95,10 +95,14 @@ record ProjectorView(
                 words.amounts().display(lot.priceCents(), sale.info().currency()),
                 lot.hasFixedPrice()
                         ? ProjectorPage.stock(words, lot.fixedPrice())
-                        : lot.leader() == null ? "" : words.text("paddle", "paddle", lot.paddle()),
+                        : lot.highBidder().isNobody()
+                                ? ""
+                                : words.text(
+                                        "paddle", "paddle", lot.highBidder().paddle()),
                 paddlesOnly
                         ? ""
-                        : Objects.requireNonNullElse(lot.leaderName(), "").strip(),
+                        : Objects.requireNonNullElse(lot.highBidder().name(), "")
+                                .strip(),
                 leftMs < 0 ? "" : new ProjectorClock(words).left(leftMs),
                 call(words, sale.info(), lot),
                 next,
@@ -118,7 +122,7 @@ record ProjectorView(
         } else if (!lot.isOpen()) {
             return words.text(lot.phase() == LotPhase.PASSED ? "state.notSold" : "state.withdrawn");
         }
-        return lot.calls() == 0 ? "" : words.text(lot.calls() == 1 ? "state.once" : "state.twice");
+        return lot.timing().calls() == 0 ? "" : words.text(lot.timing().calls() == 1 ? "state.once" : "state.twice");
     }
 
     /** Returns the view of a silent sale, or of the winners, under the event's title. */
@@ -130,14 +134,15 @@ record ProjectorView(
     private static ProjectorView silent(
             GuestLanguage words, String head, SaleModel sale, ProjectorPage page, long nowMs, ZonedDateTime localNow) {
         SaleInfo info = sale.info();
-        Optional<LotInfo> first =
-                info.lots().stream().filter(LotInfo::isOpen).min(Comparator.comparingLong(LotInfo::endsAtMs));
+        Optional<LotInfo> first = info.lots().stream()
+                .filter(LotInfo::isOpen)
+                .min(Comparator.comparingLong(lot -> lot.timing().endsAtMs()));
         if (info.phase() == SalePhase.PAUSED || first.isEmpty()) {
             return table(head, "", info.phase() == SalePhase.PAUSED ? words.text("projector.break") : "", page);
         }
         ProjectorClock clock = new ProjectorClock(words);
         long leftMs = sale.leftMs(first.get(), nowMs);
-        String closes = clock.closes(info.at(info.timeMs() + info.leftMs(first.get()) - leftMs), localNow);
+        String closes = clock.closes(info.at(info.position().timeMs() + info.leftMs(first.get()) - leftMs), localNow);
         return ProjectorPage.endTogether(info)
                 ? table(head, closes, clock.left(leftMs), page)
                 : new ProjectorView(

@@ -174,11 +174,11 @@ public final class ResultsPane extends VBox implements SaleTab {
         if (now != sale) {
             sale = now;
             source.reset();
-        } else if (now.info().seq() != shownSeq) {
+        } else if (now.info().position().seq() != shownSeq) {
             source.reload();
             refresh();
         }
-        shownSeq = now.info().seq();
+        shownSeq = now.info().position().seq();
         source.poll(desk.view().get().nowMs());
     }
 
@@ -202,7 +202,7 @@ public final class ResultsPane extends VBox implements SaleTab {
                         ? "Nothing has been sold yet."
                         : "Waiting for the results…");
         saving.setDisable(!known);
-        Visibility.show(known && sale.info().saleWay() != SaleWay.LIVE, paper);
+        Visibility.show(known && sale.info().way() != SaleWay.LIVE, paper);
         String gaps = known ? String.join(" ", ledger.gapsOf(sale.info().saleId())) : "";
         trouble.setText(source.trouble().isEmpty() ? gaps : source.trouble());
         Visibility.show(!trouble.getText().isEmpty(), trouble);

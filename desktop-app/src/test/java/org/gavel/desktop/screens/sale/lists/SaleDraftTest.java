@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.sale.lists;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.AuctionInfoBuilder.anAuction;
 
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -14,7 +15,6 @@ import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.client.AuctionInfo;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -65,8 +65,12 @@ class SaleDraftTest {
     void shouldGiveTwoSalesWithSimilarTitlesDifferentNames() {
         draft.title("Spring auction of 2026, silent");
         String name = draft.request().name();
-        draft.beside(List.of(new AuctionInfo(
-                name + "-1", 1, name, draft.request().title(), "running", "", List.of(), 0, null, 0, 0, null)));
+        draft.beside(List.of(anAuction(name + "-1")
+                .group(1)
+                .itemId(name)
+                .title(draft.request().title())
+                .active("")
+                .build()));
         assertThat(draft.request().name()).as("a second attempt").isEqualTo(name);
 
         draft.title("Spring auction of 2026, live");

@@ -1,6 +1,8 @@
 package org.gavel.desktop.screens.sale.projector;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.LotInfoBuilder.aLotInfo;
+import static org.gavel.protocol.client.SaleInfoBuilder.aSale;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,8 +37,10 @@ import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.node.text.language.Languages;
+import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
@@ -46,6 +50,7 @@ import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.web.WebDirectory;
+import org.gavel.protocol.wire.Worded;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -175,20 +180,15 @@ class ProjectorLanguagesTest {
     }
 
     private static SaleInfo sale(String way, String state, IntFunction<LotInfo> lot) {
-        return new SaleInfo(
-                "fair-1",
-                "2027",
-                way,
-                state,
-                1,
-                0,
-                way.equals("live") ? "1" : null,
-                0,
-                "€",
-                List.of(),
-                SampleSale.ME,
-                IntStream.rangeClosed(1, 8).mapToObj(lot).toList(),
-                List.of());
+        return aSale("fair-1", "2027")
+                .way(Worded.of(SaleWay.class, way))
+                .phase(Worded.of(SalePhase.class, state))
+                .seq(1)
+                .front(way.equals("live") ? "1" : null)
+                .currency("€")
+                .you(SampleSale.ME)
+                .lots(IntStream.rangeClosed(1, 8).mapToObj(lot).toList())
+                .build();
     }
 
     /** While they are open, lot 2 has no bid, and lots 3 and 4 have a fixed price. */
@@ -198,24 +198,17 @@ class ProjectorLanguagesTest {
                 ? null
                 : new FixedPriceInfo(5_00, number == 3 ? 20 : null, 7, List.of(), List.of());
         long cents = hasBid ? 1_250_00 : 5_00;
-        return new LotInfo(
-                String.valueOf(number),
-                LotTexts.of("100 × 70", ""),
-                state,
-                null,
-                cents,
-                cents,
-                hasBid ? 1 : 0,
-                hasBid ? SampleSale.NOA : null,
-                hasBid ? "" : null,
-                hasBid ? 147 : 0,
-                calls,
-                endsAtMs,
-                null,
-                0,
-                null,
-                null,
-                null,
-                offer);
+        return aLotInfo(String.valueOf(number), LotTexts.of("100 × 70", ""))
+                .phase(Worded.of(LotPhase.class, state))
+                .priceCents(cents)
+                .minimumCents(cents)
+                .bids(hasBid ? 1 : 0)
+                .leader(hasBid ? SampleSale.NOA : null)
+                .leaderName(hasBid ? "" : null)
+                .paddle(hasBid ? 147 : 0)
+                .calls(calls)
+                .endsAtMs(endsAtMs)
+                .fixedPrice(offer)
+                .build();
     }
 }

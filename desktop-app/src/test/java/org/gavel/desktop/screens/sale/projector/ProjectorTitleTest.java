@@ -1,6 +1,8 @@
 package org.gavel.desktop.screens.sale.projector;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.gavel.protocol.client.LotInfoBuilder.aLotInfo;
+import static org.gavel.protocol.client.SaleInfoBuilder.aSale;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,13 +29,17 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.LotPhase;
+import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
+import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.SurveyCodec;
+import org.gavel.protocol.wire.Worded;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,29 +95,26 @@ class ProjectorTitleTest {
         for (int i = 1; i <= ProjectorPage.LINES; i++) {
             boolean open = state.equals("running") && (i == 1 || way.equals("silent"));
             long endsAtMs = open && way.equals("silent") ? END_MS : 0;
-            lots.add(new LotInfo(
-                    i == 1 ? "1" : i == 2 ? "A-102" : String.valueOf(100 + i),
-                    lotTitle,
-                    null,
-                    open ? "open" : "waiting",
-                    null,
-                    125_00,
-                    125_00,
-                    0,
-                    null,
-                    null,
-                    0,
-                    0,
-                    endsAtMs,
-                    null,
-                    null));
+            lots.add(aLotInfo(i == 1 ? "1" : i == 2 ? "A-102" : String.valueOf(100 + i), LotTexts.of(lotTitle, null))
+                    .phase(open ? LotPhase.OPEN : LotPhase.WAITING)
+                    .priceCents(125_00)
+                    .minimumCents(125_00)
+                    .endsAtMs(endsAtMs)
+                    .build());
         }
         SaleModel sale = new SaleModel(SampleSale.ME, "", 0, false);
         String front = way.equals("live") && state.equals("running") ? "1" : null;
         sale.update(
                 List.of(),
-                new SaleInfo(
-                        "evening-1", title, way, state, 1, 0, front, 0, "€", List.of(), SampleSale.ME, lots, List.of()),
+                aSale("evening-1", title)
+                        .way(Worded.of(SaleWay.class, way))
+                        .phase(Worded.of(SalePhase.class, state))
+                        .seq(1)
+                        .front(front)
+                        .currency("€")
+                        .you(SampleSale.ME)
+                        .lots(lots)
+                        .build(),
                 0);
         return sale;
     }

@@ -71,7 +71,7 @@ final class ClerkBehaviour {
         if (sale.phase() == SalePhase.PAUSED) {
             return onceIn(3) ? randomCommand(sale) : SaleWord.resume();
         }
-        return onceIn(4) ? randomCommand(sale) : sale.saleWay() == SaleWay.LIVE ? live(sale) : null;
+        return onceIn(4) ? randomCommand(sale) : sale.way() == SaleWay.LIVE ? live(sale) : null;
     }
 
     /** Plans commands that matter only in combination, and that single random commands would rarely produce. */
@@ -105,7 +105,7 @@ final class ClerkBehaviour {
                     ? SaleWord.next("")
                     : SaleWord.end();
         }
-        return front.calls() < 2
+        return front.timing().calls() < 2
                 ? onceIn(2) ? SaleWord.call() : null
                 : front.bids() > 0 && !Boolean.FALSE.equals(front.reserveMet())
                         ? SaleWord.sold("")
@@ -131,7 +131,7 @@ final class ClerkBehaviour {
         long reserveCents = onceIn(3) ? RESERVE_CENTS : 0;
         LotTexts texts = LotTexts.of("Lot " + number, description)
                 .with(LotField.SELLER, onceIn(5) ? "bidder-1" : onceIn(9) ? "2" : "");
-        return new SaleLot(number, texts, startPriceCents, incrementCents, reserveCents, 0);
+        return SaleLot.takingBids(number, texts, startPriceCents, incrementCents, reserveCents, 0);
     }
 
     /** Returns the number of a random lot, or sometimes an empty string for the current lot. */
@@ -152,7 +152,7 @@ final class ClerkBehaviour {
 
     private SaleWord deskCommand(SaleInfo sale) {
         if (sale.bidders().isEmpty() || onceIn(2)) {
-            return sale.deskClosed() ? SaleWord.openDesk() : SaleWord.closeDesk();
+            return sale.desk().closed() ? SaleWord.openDesk() : SaleWord.closeDesk();
         }
         return SaleWord.admit(
                 sale.bidders().get(random.nextInt(sale.bidders().size())).uid());

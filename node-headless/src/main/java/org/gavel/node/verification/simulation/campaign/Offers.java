@@ -56,7 +56,7 @@ final class Offers {
     }
 
     private SaleLot vary(SaleLot lot) {
-        return new SaleLot(
+        return SaleLot.takingBids(
                 lot.number(),
                 lot.texts(),
                 lot.startPriceCents(),

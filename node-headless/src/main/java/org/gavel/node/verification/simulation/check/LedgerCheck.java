@@ -161,7 +161,9 @@ public final class LedgerCheck implements OperationObserver {
             return lot.fixedPrice().asBought().stream()
                     .map(one -> one.lot() + " " + one.bidder() + " " + one.priceCents());
         }
-        return lot.isSold() ? Stream.of(lot.lot() + " " + lot.leader() + " " + lot.priceCents()) : Stream.empty();
+        return lot.isSold()
+                ? Stream.of(lot.lot() + " " + lot.highBidder().id() + " " + lot.priceCents())
+                : Stream.empty();
     }
 
     static ReferenceLedger.Account account(Bill bill) {

@@ -74,7 +74,7 @@ final class SaleDigest {
         return heading(sale.title(), sale.currency())
                 + sale(
                         sale.phase(),
-                        sale.front() == null ? "" : sale.front(),
+                        sale.position().front() == null ? "" : sale.position().front(),
                         sale.lots().stream().map(SaleDigest::lot).toList(),
                         sale.bidders().stream()
                                 .filter(one -> one.bids() > 0)
@@ -90,10 +90,12 @@ final class SaleDigest {
                         lot.bids(),
                         lot.priceCents(),
                         lot.minimumCents(),
-                        lot.leader() == null ? Uid.NOBODY : Uid.parseHex(lot.leader()),
-                        lot.leaderName(),
-                        lot.calls(),
-                        lot.endsAtMs())
+                        lot.highBidder().isNobody()
+                                ? Uid.NOBODY
+                                : Uid.parseHex(lot.highBidder().id()),
+                        lot.highBidder().name(),
+                        lot.timing().calls(),
+                        lot.timing().endsAtMs())
                 + (second == null ? "" : runnerUp(second.bidder(), second.amountCents()))
                 + purchases(lot.fixedPrice());
     }

@@ -100,12 +100,16 @@ final class SaleReplicaCheck implements OperationObserver {
                 .forEach(lot -> violations.accept(new Violation(
                         InvariantNames.NEVER_OVERSOLD, process + " shows " + lot + " of " + sale.saleId())));
         ReferenceSale model = model(sale.saleId());
-        String expected = model == null ? null : sale.seq() == 0 ? model.digest() : model.digestAt(sale.seq());
+        String expected = model == null
+                ? null
+                : sale.position().seq() == 0
+                        ? model.digest()
+                        : model.digestAt(sale.position().seq());
         if (expected == null || !expected.equals(SaleDigest.of(sale))) {
             violations.accept(new Violation(
                     InvariantNames.SALE_COPIES,
-                    process + " shows at number " + sale.seq() + " of " + sale.saleId() + "\n" + SaleDigest.of(sale)
-                            + "\nbut the state was\n" + expected));
+                    process + " shows at number " + sale.position().seq() + " of " + sale.saleId() + "\n"
+                            + SaleDigest.of(sale) + "\nbut the state was\n" + expected));
         }
     }
 

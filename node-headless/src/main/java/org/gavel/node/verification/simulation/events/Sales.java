@@ -16,6 +16,8 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.server.NodeInspection;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.protocol.auction.LotTexts;
+import org.gavel.protocol.auction.Pricing;
+import org.gavel.protocol.auction.Pricing.Bidding;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -71,7 +73,11 @@ final class Sales {
     boolean start(SimulatedComputer desk) {
         AuctionHouse house = desk.open("clerk " + ++started);
         List<SaleLot> lots = (hasClerks ? Stream.of(LOT, CLERKS_LOT) : Stream.of(LOT))
-                .map(number -> new SaleLot(number, LotTexts.of("Lamp", ""), STEP_CENTS, STEP_CENTS, 0, 0, 0, 0, 0))
+                .map(number -> new SaleLot(
+                        number,
+                        LotTexts.of("Lamp", ""),
+                        Pricing.of(number, new Bidding(STEP_CENTS, STEP_CENTS, 0, 0), 0, 0),
+                        0))
                 .toList();
         CompletableFuture<String> opened = house.startSale(SaleRequest.of("sale" + started, "Sale", TERMS))
                 .thenCompose(sale -> house.say(sale.auctionId(), SaleWord.lots(lots))

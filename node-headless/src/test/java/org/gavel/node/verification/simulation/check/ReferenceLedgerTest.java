@@ -67,6 +67,6 @@ class ReferenceLedgerTest {
             lots.add(SaleResult.Lot.sold(
                     "" + paddle, "Lot", "", new SaleResult.Bid(buyer, random.nextInt(99_00)), null, 1));
         }
-        return new SaleResult(saleId, saleId, "EUR", 125, false, true, List.of(), lots);
+        return new SaleResult(saleId, saleId, "EUR", 125, false, true, List.of(), lots, false);
     }
 }

@@ -2,6 +2,7 @@ package org.gavel.node.verification.simulation.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -76,16 +77,13 @@ class ReferenceSaleTest {
         List<SaleLot> lots = new ArrayList<>();
         for (int i = 1 + random.nextInt(4); i > 0; i--) {
             String number = NUMBERS[random.nextInt(NUMBERS.length)];
-            lots.add(new SaleLot(
-                    number,
-                    "Lot",
-                    "",
-                    random.nextLong(3_000),
-                    onceIn(3) ? random.nextLong(500) : 0,
-                    onceIn(3) ? random.nextLong(9_000) : 0,
-                    onceIn(4) ? List.of("Anna", "501", "7").get(random.nextInt(3)) : "",
-                    "",
-                    onceIn(2) ? BUY_NOW_CENTS : 0));
+            lots.add(aLot(number, "Lot")
+                    .start(random.nextLong(3_000))
+                    .increment(onceIn(3) ? random.nextLong(500) : 0)
+                    .reserve(onceIn(3) ? random.nextLong(9_000) : 0)
+                    .seller(onceIn(4) ? List.of("Anna", "501", "7").get(random.nextInt(3)) : "")
+                    .buyNow(onceIn(2) ? BUY_NOW_CENTS : 0)
+                    .build());
         }
         return SaleWord.lots(lots);
     }

@@ -181,20 +181,20 @@ class WrongWorldsTest {
 
     @Test
     void shouldComplainOfAnAcknowledgedBidThatIsInNoLog() {
-        streams().onOk(new Operation(99, "mika", Operation.Kind.BID, auctionId, 10_000, "never-sent", 0), answer);
+        streams().onOk(new Operation(99, "mika", Operation.Kind.BID, auctionId, 10_000, "never-sent", 0, null), answer);
         assertComplaint(InvariantNames.BID_KEPT);
     }
 
     @Test
     void shouldComplainOfAnAcknowledgedBidOfAnotherAuction() {
-        streams().onOk(new Operation(99, "mika", Operation.Kind.BID, "lamp-999", 10_000, bid.note(), 0), answer);
+        streams().onOk(new Operation(99, "mika", Operation.Kind.BID, "lamp-999", 10_000, bid.note(), 0, null), answer);
         assertComplaint(InvariantNames.BID_KEPT);
     }
 
     // ---------------------------------------------------------------- cost and limits
 
     private static TraceEvent election(String kind) {
-        return new TraceEvent(0, new Uid(1), "election", kind, 12, Uid.NOBODY, "");
+        return TraceEvent.of(0, new Uid(1), "election", kind, 12, Uid.NOBODY, "");
     }
 
     private static void elect(ElectionCost cost, int tokens) {

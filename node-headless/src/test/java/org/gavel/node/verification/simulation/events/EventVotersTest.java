@@ -19,6 +19,7 @@ import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.Departure;
 import org.gavel.protocol.web.EventChange;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -289,7 +290,7 @@ class EventVotersTest {
                         first.id(),
                         Computer.Platform.LINUX,
                         List.of(first.node().uid()),
-                        true));
+                        Departure.KEEP_COPIES));
         assertThat(evening.world.runUntil(
                         () -> sale.isConfigurationSettled()
                                 && !sale.committedConfiguration()
@@ -495,7 +496,7 @@ class EventVotersTest {
                         leaving.id(),
                         Computer.Platform.LINUX,
                         List.of(leaving.node().uid()),
-                        true));
+                        Departure.KEEP_COPIES));
         assertThat(evening.world.runUntil(
                         () -> !leaving.node().inside().isMember()
                                 && leaving.node().inside().ringGroup() != null,
@@ -520,7 +521,7 @@ class EventVotersTest {
                         leaving.id(),
                         Computer.Platform.LINUX,
                         List.of(leaving.node().uid()),
-                        true));
+                        Departure.KEEP_COPIES));
         assertThat(evening.world.runUntil(() -> !elections.isEmpty(), Evening.PATIENCE_MS))
                 .isTrue();
 

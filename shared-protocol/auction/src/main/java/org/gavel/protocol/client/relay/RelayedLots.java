@@ -125,18 +125,15 @@ public final class RelayedLots {
         return new LotInfo(
                 lot.lot(),
                 lot.texts(),
-                LotPhase.WITHDRAWN.word(),
+                LotPhase.WITHDRAWN,
                 null,
                 lot.priceCents(),
                 0,
                 0,
+                LotInfo.HighBidder.NOBODY,
                 null,
-                null,
-                0,
-                0,
-                0,
-                null,
-                0,
+                LotInfo.Timing.NONE,
+                LotInfo.Amounts.NONE,
                 null,
                 null);
     }

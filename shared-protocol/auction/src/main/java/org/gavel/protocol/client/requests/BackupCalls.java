@@ -7,7 +7,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.EventSnapshot;
@@ -100,7 +99,7 @@ public final class BackupCalls {
                 cluster.auctions().stream()
                         .filter(auction -> auction.group() == group && auction.status() != AuctionStatus.PAUSED)
                         .findFirst()
-                        .map(AuctionInfo::active)
+                        .map(one -> one.nodes().active())
                         .orElse(null));
     }
 

@@ -71,7 +71,7 @@ public final class LedgerReader {
     private record Known(SaleInfo sale, SaleResult result) {
         /** Returns true if only the clock has moved on. A session then returns the same lists, so this is quick. */
         boolean isStill(SaleInfo now) {
-            return now.seq() == sale.seq()
+            return now.position().seq() == sale.position().seq()
                     && now.phase() == sale.phase()
                     && now.lots().equals(sale.lots())
                     && now.bidders().equals(sale.bidders());
@@ -143,7 +143,10 @@ public final class LedgerReader {
             String currency =
                     last.changes().currencyOf(charge.guest(), new TypedAmount(typed.cents(), typed.currency()));
             return new Change.Charge(
-                    charge.guest(), charge.title(), currency.isEmpty() ? typed : new Amount(typed.cents(), currency));
+                    charge.guest(),
+                    charge.title(),
+                    currency.isEmpty() ? typed : new Amount(typed.cents(), currency),
+                    true);
         }
         Change spelt = change instanceof Change.Charge charge && charge.isAsked() && last != null
                 ? inUsualSpelling(charge)
@@ -159,7 +162,8 @@ public final class LedgerReader {
                 .map(used -> new Change.Charge(
                         charge.guest(),
                         charge.title(),
-                        new Amount(charge.amount().cents(), used)))
+                        new Amount(charge.amount().cents(), used),
+                        true))
                 .orElse(charge);
     }
 
@@ -302,7 +306,8 @@ public final class LedgerReader {
         }
         if (withoutLots) {
             return done(
-                    new SaleResult(auction.auctionId(), auction.title(), "", 0, false, true, List.of(), List.of()),
+                    new SaleResult(
+                            auction.auctionId(), auction.title(), "", 0, false, true, List.of(), List.of(), false),
                     Gap.ofSale(
                             auction.auctionId(),
                             "The cluster does not have the lots of " + SaleTitles.quoted(auction.title())
@@ -355,7 +360,8 @@ public final class LedgerReader {
                         new Known(sale, SaleResults.of(sale)),
                         (old, fresh) -> fresh.result().finished()
                                         || !old.result().finished()
-                                                && sale.seq() >= old.sale().seq()
+                                                && sale.position().seq()
+                                                        >= old.sale().position().seq()
                                 ? fresh
                                 : old)
                 .result();
@@ -363,20 +369,22 @@ public final class LedgerReader {
 
     private CompletableFuture<Part> readReplicas(AuctionInfo auction) {
         Known before = known.get(auction.group());
-        return replicas.read(auction, before == null ? 0 : before.sale().seq()).thenApply(found -> {
-            found.ifPresent(sale -> remember(auction, sale));
-            Known latest = known.get(auction.group());
-            if (latest != null && latest.result().finished()) {
-                return new Part(latest.result(), null);
-            }
-            return new Part(
-                    latest == null ? null : SaleResults.interrupted(latest.sale()),
-                    Gap.ofSale(
-                            auction.auctionId(),
-                            SaleTitles.quoted(auction.title()) + " cannot be reached, so its "
-                                    + (latest == null ? "purchases are" : "latest purchases may be")
-                                    + " missing from the bills. Check that its nodes are running."));
-        });
+        return replicas.read(
+                        auction, before == null ? 0 : before.sale().position().seq())
+                .thenApply(found -> {
+                    found.ifPresent(sale -> remember(auction, sale));
+                    Known latest = known.get(auction.group());
+                    if (latest != null && latest.result().finished()) {
+                        return new Part(latest.result(), null);
+                    }
+                    return new Part(
+                            latest == null ? null : SaleResults.interrupted(latest.sale()),
+                            Gap.ofSale(
+                                    auction.auctionId(),
+                                    SaleTitles.quoted(auction.title()) + " cannot be reached, so its "
+                                            + (latest == null ? "purchases are" : "latest purchases may be")
+                                            + " missing from the bills. Check that its nodes are running."));
+                });
     }
 
     private static CompletableFuture<Part> done(SaleResult result, Gap gap) {

@@ -111,7 +111,7 @@ public final class Lookup {
     }
 
     private void ask() {
-        Message question = new AuctionMessage.Lookup(requestId, auctionId);
+        Message question = new AuctionMessage.Lookup(requestId, auctionId, null);
         links.broadcast(Links.NODE_GROUP, question);
         if (unanswered >= SURVEY_FROM && known.get().isEmpty()) {
             host.survey();

@@ -443,7 +443,7 @@ public final class Attachment {
         long seen = owner.nextIndex() - 1;
         boolean mayBeDropped = now - heardAtMs > periodMs;
         if (context.auctioneers().claimHeartbeat(active, now, periodMs / 2) || mayBeDropped) {
-            context.links().sendUnreliable(active, group, new Message.Heartbeat(ViewId.NONE, 0, seen, seen, 0, List.of()));
+            context.links().sendUnreliable(active, group, new Message.Heartbeat(ViewId.NONE, 0, seen, seen, 0, List.of(), false));
         }
         timers.set(Timer.BEAT, periodMs / 2);
         owner.onBeat();
@@ -451,7 +451,7 @@ public final class Attachment {
 
     void trace(TraceKind kind, String sentence) {
         if (context.host().tracing()) {
-            context.host().trace(new TraceEvent(context.host().wallClockMs(), context.settings().bidder(), "client", kind.word(), group,
+            context.host().trace(TraceEvent.of(context.host().wallClockMs(), context.settings().bidder(), "client", kind.word(), group,
                     active == null ? Uid.NOBODY : active.uid(), sentence));
         }
     }

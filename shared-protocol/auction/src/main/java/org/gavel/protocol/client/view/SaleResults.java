@@ -36,7 +36,13 @@ public final class SaleResults {
             if (!lot.isOpen() || lot.bids() == 0) {
                 return lot(id, lot);
             }
-            Bid high = new Bid(bidder(id, lot.leader(), lot.paddle(), lot.leaderName()), lot.priceCents());
+            Bid high = new Bid(
+                    bidder(
+                            id,
+                            lot.highBidder().id(),
+                            lot.highBidder().paddle(),
+                            lot.highBidder().name()),
+                    lot.priceCents());
             return Lot.of(lot.lot(), lot.title(), orEmpty(lot.seller()), State.OPEN, "", null, high, 0);
         });
     }
@@ -63,7 +69,8 @@ public final class SaleResults {
                 ? lot.fixedPrice().asBought().stream().map(purchase -> purchase(saleId, lot, purchase))
                 : Stream.of(whole.apply(lot));
         String category = Categories.orEmpty(lot.category());
-        return rows.map(row -> row.withDetails(lot.valueCents() == null ? 0 : lot.valueCents(), lot.hasFixedPrice())
+        return rows.map(row -> row.withDetails(
+                        lot.amounts().valueCents() == null ? 0 : lot.amounts().valueCents(), lot.hasFixedPrice())
                 .withCategory(category));
     }
 
@@ -91,31 +98,46 @@ public final class SaleResults {
         String id = auction.auctionId();
         boolean over = auction.status().isOver();
         Lot lot;
-        if (auction.winner() != null) {
-            Bid winner = new Bid(winner(auction), auction.priceCents());
+        if (auction.bidding().winner() != null) {
+            Bid winner = new Bid(winner(auction), auction.bidding().priceCents());
             lot = Lot.sold(auction.itemId(), auction.title(), "", winner, null, 0);
         } else {
             String reason = over ? orEmpty(auction.notice()) : "";
             lot = Lot.notSold(auction.itemId(), auction.title(), "", over ? State.UNSOLD : State.OPEN, reason);
         }
-        return new SaleResult(id, auction.title(), "", 0, true, over, List.of(), List.of(lot));
+        return new SaleResult(id, auction.title(), "", 0, true, over, List.of(), List.of(lot), false);
     }
 
     private static Bidder winner(AuctionInfo auction) {
         return Bidder.of(
                 auction.auctionId(),
-                new HistoryLine.Person(Uid.parseHex(auction.winner()), orEmpty(auction.leader()), 0));
+                new HistoryLine.Person(
+                        Uid.parseHex(auction.bidding().winner()),
+                        orEmpty(auction.bidding().leader()),
+                        0));
     }
 
     private static Lot lot(String saleId, LotInfo lot) {
         String seller = orEmpty(lot.seller());
         if (lot.isSold()) {
             LotInfo.Bid second = lot.runnerUp();
-            Bid winner = new Bid(bidder(saleId, lot.leader(), lot.paddle(), lot.leaderName()), lot.priceCents());
+            Bid winner = new Bid(
+                    bidder(
+                            saleId,
+                            lot.highBidder().id(),
+                            lot.highBidder().paddle(),
+                            lot.highBidder().name()),
+                    lot.priceCents());
             Bid runnerUp = second == null
                     ? null
                     : new Bid(bidder(saleId, second.bidder(), second.paddle(), second.name()), second.amountCents());
-            return Lot.sold(lot.lot(), lot.title(), seller, winner, runnerUp, lot.soldAtMs());
+            return Lot.sold(
+                    lot.lot(),
+                    lot.title(),
+                    seller,
+                    winner,
+                    runnerUp,
+                    lot.timing().soldAtMs());
         }
         if (lot.isOpen() || lot.phase() == LotPhase.WAITING) {
             return Lot.notSold(lot.lot(), lot.title(), seller, lot.isOpen() ? State.OPEN : State.WAITING, "");

@@ -52,26 +52,25 @@ public final class SingleLot {
     private static LotInfo lot(
             AuctionState auction, LotPhase phase, Standing standing, Boolean reserveMet, long maximumCents) {
         Item item = auction.terms() == null ? null : auction.terms().item();
-        boolean led = standing.bids() > 0;
+
         boolean open = phase == LotPhase.OPEN;
         long buyNowCents = open ? PriceRules.of(item).buyNowOffer(standing.bids(), standing.priceCents()) : 0;
+        int paddle =
+                auction.participant(standing.leader()).map(Participant::paddle).orElse(0);
         return new LotInfo(
                 NUMBER,
                 item == null ? LotTexts.of("", null) : LotTexts.of(item.title(), item.description()),
-                phase.word(),
+                phase,
                 item == null ? reserveMet : reserveMet(item, standing),
                 standing.priceCents(),
                 open ? standing.minimumCents() : 0,
                 standing.bids(),
-                led ? standing.leader().toString() : null,
-                led ? standing.leaderName() : null,
-                auction.participant(standing.leader()).map(Participant::paddle).orElse(0),
-                0,
-                open ? standing.endsAtMs() : 0,
+                LotInfo.HighBidder.of(standing, paddle),
                 null,
-                phase == LotPhase.SOLD ? standing.endsAtMs() : 0,
-                buyNowCents == 0 ? null : buyNowCents,
-                open && maximumCents > 0 ? maximumCents : null);
+                new LotInfo.Timing(0, open ? standing.endsAtMs() : 0, phase == LotPhase.SOLD ? standing.endsAtMs() : 0),
+                LotInfo.Amounts.of(buyNowCents, open ? maximumCents : 0, 0),
+                null,
+                null);
     }
 
     private static Boolean reserveMet(Item item, Standing standing) {

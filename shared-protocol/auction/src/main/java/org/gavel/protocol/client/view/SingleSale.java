@@ -1,8 +1,8 @@
 package org.gavel.protocol.client.view;
 
 import java.util.List;
-import java.util.Map;
 import org.gavel.protocol.auction.AuctionTerms;
+import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
@@ -36,22 +36,22 @@ public final class SingleSale {
         return new SaleInfo(
                 auctionId,
                 lot.title(),
-                SaleWay.TIMED.word(),
-                SalePhase.of(!lot.isOpen(), true, auction.isInBreak()).word(),
-                seq,
-                auction.clockMs(timeMs),
-                lot.lot(),
+                SaleWay.TIMED,
+                SalePhase.of(!lot.isOpen(), true, auction.isInBreak()),
+                new SaleInfo.Position(seq, auction.clockMs(timeMs), lot.lot()),
                 0,
                 "",
-                terms == null ? List.of() : List.of(terms.seller().toString()),
+                new SaleInfo.Desk(
+                        terms == null ? List.of() : List.of(terms.seller().toString()), true),
                 reader.toString(),
                 List.of(lot),
                 auction.participants().stream()
                         .map(one -> new BidderInfo(one.paddle(), one.uid().toString(), one.name(), one.bids(), null))
                         .toList(),
-                true,
-                Map.of(),
-                terms == null ? null : saleTerms(terms));
+                null,
+                terms == null ? null : saleTerms(terms),
+                RuleSet.CURRENT,
+                SaleInfo.Secrets.NONE);
     }
 
     private static SaleTerms saleTerms(AuctionTerms terms) {

@@ -3,6 +3,7 @@ package org.gavel.protocol.auction.relay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -69,7 +70,12 @@ class RelayedBidsTest {
     }
 
     private static SaleLot lot(String number, String description) {
-        return new SaleLot(number, "Thing", description, 10_00, 1_00, 0, "", "", 90_00);
+        return aLot(number, "Thing")
+                .description(description)
+                .start(10_00)
+                .increment(1_00)
+                .buyNow(90_00)
+                .build();
     }
 
     private void openSale(List<SaleLot> lots) {

@@ -173,7 +173,7 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
         public void onSendFailed(Address to, IOException failure) {
             if (tracing() && nowNs() - tracedSendFailureNs >= TRACE_SEND_FAILURES_EVERY_NS) {
                 tracedSendFailureNs = nowNs();
-                trace(new TraceEvent(wallClockMs(), Uid.NOBODY, "host", TraceKind.SEND_FAILED.word(), 0, Uid.NOBODY,
+                trace(TraceEvent.of(wallClockMs(), Uid.NOBODY, "host", TraceKind.SEND_FAILED.word(), 0, Uid.NOBODY,
                     "a datagram to " + to + " could not be sent: " + failure.getMessage()));
             }
         }

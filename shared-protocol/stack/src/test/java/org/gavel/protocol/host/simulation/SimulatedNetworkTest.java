@@ -72,7 +72,7 @@ class SimulatedNetworkTest {
                 public void onDatagram(Address from, byte[] bytes, int length) {
                     host.store().storeFact("last", Long.toString(host.random()), () -> { });
                     host.schedule(1 + Math.floorMod(host.random(), 5), () -> host.broadcast(new byte[] {(byte) host.random()}, 1));
-                    host.trace(new TraceEvent(host.wallClockMs(), Uid.NOBODY, "test", "heard", 0, Uid.NOBODY, "from " + from));
+                    host.trace(TraceEvent.of(host.wallClockMs(), Uid.NOBODY, "test", "heard", 0, Uid.NOBODY, "from " + from));
                 }
 
                 @Override
@@ -292,7 +292,7 @@ class SimulatedNetworkTest {
         List<String> did = new ArrayList<>();
         net.onTrace(event -> event.kind().equals("committed"), event -> b.crash());
         b.execute(() -> {
-            b.trace(new TraceEvent(0, Uid.NOBODY, "replication", "committed", 2, Uid.NOBODY, "entry 1"));
+            b.trace(TraceEvent.of(0, Uid.NOBODY, "replication", "committed", 2, Uid.NOBODY, "entry 1"));
             did.add("behind");
         });
         net.run(1);
