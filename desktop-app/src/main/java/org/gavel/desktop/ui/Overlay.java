@@ -2,6 +2,7 @@ package org.gavel.desktop.ui;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import javafx.geometry.Orientation;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
@@ -165,7 +166,11 @@ public final class Overlay extends VBox {
 
     private void moveFocus(int step) {
         List<Node> controls = controls();
-        int current = controls.indexOf(getScene().getFocusOwner());
+        // The focus may be on a part of a control, such as the search field of a list.
+        int current = IntStream.range(0, controls.size())
+                .filter(i -> Visibility.isWithin(getScene().getFocusOwner(), controls.get(i)))
+                .findFirst()
+                .orElse(-1);
         controls.get(current < 0 ? 0 : Math.floorMod(current + step, controls.size()))
                 .requestFocus();
     }

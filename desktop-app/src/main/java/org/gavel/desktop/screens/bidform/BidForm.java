@@ -8,7 +8,6 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.ToggleGroup;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
@@ -18,6 +17,7 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.KeyNames;
 import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.desktop.ui.SegmentedRow;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.prompts.BidConfirmation;
 
@@ -38,7 +38,7 @@ public final class BidForm extends VBox {
     private Label heading;
 
     @FXML
-    private HBox kinds;
+    private SegmentedRow kinds;
 
     @FXML
     private ToggleButton plain;
@@ -130,9 +130,7 @@ public final class BidForm extends VBox {
     }
 
     private void setUpOptions() {
-        ToggleGroup group = new ToggleGroup();
         for (ToggleButton kind : List.of(plain, maximum)) {
-            kind.setToggleGroup(group);
             kind.setOnAction(event -> {
                 model.useMaximum(kind == maximum);
                 refresh();

@@ -132,7 +132,6 @@ public final class ChartsScreen implements Screen {
                 draw();
             }
         });
-        button.setOnAction(event -> button.setSelected(true));
     }
 
     @Override

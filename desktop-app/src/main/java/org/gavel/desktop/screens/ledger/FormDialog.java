@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.ledger;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -19,6 +20,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
+import org.controlsfx.control.SearchableComboBox;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
@@ -69,12 +71,17 @@ public final class FormDialog {
         return add(name, label, box, box.valueProperty());
     }
 
-    /** Adds a list that is long enough to need a scroll bar. */
+    /** Adds a list that is so long that the user may type to search it. */
     public <T> ComboBox<T> longChoice(String name, String label, List<T> options, T chosen, Function<T, String> words) {
-        ComboBox<T> box = new ComboBox<>(FXCollections.observableArrayList(options));
+        ComboBox<T> box = new SearchableComboBox<>(FXCollections.observableArrayList(options));
         box.setConverter(converter(words));
         box.setValue(chosen);
         box.setMaxWidth(Double.MAX_VALUE);
+        // A search clears the value, which must come back if the user leaves without choosing.
+        box.setOnShowing(showing -> {
+            T before = box.getValue();
+            box.setOnHidden(hidden -> box.setValue(Objects.requireNonNullElse(box.getValue(), before)));
+        });
         return add(name, label, box, box.valueProperty());
     }
 

@@ -18,7 +18,6 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.SplitPane;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.ToggleGroup;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -30,6 +29,7 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.KeyNames;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.SegmentedRow;
 import org.gavel.desktop.ui.Visibility;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -61,7 +61,7 @@ public final class TimelineScreen implements Screen {
     private VBox root;
 
     @FXML
-    private ToggleGroup topics;
+    private SegmentedRow topics;
 
     @FXML
     private CheckBox routine;
@@ -138,10 +138,8 @@ public final class TimelineScreen implements Screen {
     }
 
     private void listen() {
-        topics.selectedToggleProperty().addListener((property, before, chosen) -> {
-            if (chosen == null) {
-                before.setSelected(true);
-            } else {
+        topics.getToggleGroup().selectedToggleProperty().addListener((property, before, chosen) -> {
+            if (chosen != null) {
                 model.topic(Topic.valueOf((String) chosen.getUserData()));
                 show();
             }

@@ -11,13 +11,11 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
-import javafx.scene.control.ToggleGroup;
 import javafx.scene.control.Tooltip;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyCodeCombination;
 import javafx.scene.input.KeyCombination;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.event.EventStatus;
@@ -26,6 +24,7 @@ import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.SegmentedRow;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
@@ -53,7 +52,7 @@ public final class SaleForm extends VBox {
     private Button choose;
 
     @FXML
-    private HBox ways;
+    private SegmentedRow ways;
 
     @FXML
     private Label wayHelp;
@@ -143,22 +142,15 @@ public final class SaleForm extends VBox {
     }
 
     private void addWays() {
-        ToggleGroup group = new ToggleGroup();
-        addWay(group, SaleWay.LIVE, "Live", "An auctioneer calls one lot after another.")
+        addWay(SaleWay.LIVE, "Live", "An auctioneer calls one lot after another.")
                 .fire();
-        addWay(group, SaleWay.TIMED, "Timed", "Lots open one at a time, on a timer. It runs once you start bidding.");
-        addWay(
-                group,
-                SaleWay.SILENT,
-                "Silent",
-                "All lots are open at once, from the start of the bidding to its close.");
+        addWay(SaleWay.TIMED, "Timed", "Lots open one at a time, on a timer. It runs once you start bidding.");
+        addWay(SaleWay.SILENT, "Silent", "All lots are open at once, from the start of the bidding to its close.");
     }
 
-    private ToggleButton addWay(ToggleGroup group, SaleWay way, String name, String help) {
+    private ToggleButton addWay(SaleWay way, String name, String help) {
         ToggleButton button = new ToggleButton(name);
         button.setId(Ids.Sale.way(way.word()));
-        button.setToggleGroup(group);
-        button.setOnAction(event -> group.selectToggle(button)); // A second click must not leave all unselected.
         button.selectedProperty().addListener((property, was, selected) -> {
             if (selected) {
                 wayHelp.setText(help);
@@ -166,7 +158,7 @@ public final class SaleForm extends VBox {
             }
         });
         addKey(button, new KeyCodeCombination(KeyCode.getKeyCode(name.substring(0, 1)), KeyCombination.ALT_DOWN));
-        ways.getChildren().add(button);
+        ways.getButtons().add(button);
         return button;
     }
 
