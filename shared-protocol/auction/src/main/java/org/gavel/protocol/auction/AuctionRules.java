@@ -1,7 +1,6 @@
 package org.gavel.protocol.auction;
 
 import java.util.Optional;
-import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.money.Money;
 import org.gavel.protocol.notation.Sellers;
@@ -13,18 +12,6 @@ import org.gavel.protocol.notation.Sellers;
  */
 public final class AuctionRules {
     private AuctionRules() {}
-
-    /** Checks that a client may bid in an auction of one item at the given auction time. */
-    public static Optional<Reason> checkItem(AuctionState auction, long timeMs, Uid client) {
-        Optional<Reason> closed = checkOpen(auction, timeMs);
-        if (closed.isPresent()) {
-            return closed;
-        }
-        if (auction.isInBreak()) {
-            return reject(ReasonCode.SALE_PAUSED);
-        }
-        return client.equals(auction.terms().seller()) ? reject(ReasonCode.OWN_ITEM) : Optional.empty();
-    }
 
     /** Checks that a client may act as the seller. Anybody may act for the house. */
     public static Optional<Reason> checkSeller(AuctionTerms terms, Uid client) {
@@ -53,20 +40,8 @@ public final class AuctionRules {
         return reject(ReasonCode.BID_TOO_LOW, amountCents, standing.priceCents(), incrementCents, minimumCents);
     }
 
-    /** Checks that the auction accepts bids and participants at the given auction time. */
-    public static Optional<Reason> checkOpen(AuctionState auction, long timeMs) {
-        Standing standing = auction.standing();
-        return switch (auction.phase()) {
-            case PENDING -> reject(ReasonCode.NOT_OPEN_YET);
-            case CLOSED -> reject(auction.sold() ? ReasonCode.CLOSED : ReasonCode.CLOSED_UNSOLD, standing.priceCents());
-            case RUNNING ->
-                auction.isBought()
-                        ? reject(ReasonCode.BOUGHT, standing.priceCents())
-                        : checkTime(standing.endsAtMs(), auction.clockMs(timeMs));
-        };
-    }
-
-    private static Optional<Reason> checkTime(long endsAtMs, long timeMs) {
+    /** Checks that the end has not come. */
+    public static Optional<Reason> checkTime(long endsAtMs, long timeMs) {
         return timeMs < endsAtMs ? Optional.empty() : reject(ReasonCode.TIME_OVER, endsAtMs, timeMs);
     }
 

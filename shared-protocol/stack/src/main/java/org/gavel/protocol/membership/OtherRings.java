@@ -66,7 +66,7 @@ public final class OtherRings {
         }
         answer(other);
         if (ring.state().hasUsersData()) {
-            if (other.used()) {
+            if (other.sold()) {
                 split = "another ring of this cluster, led by " + other.inm() + " at "
                         + other.inm().address() + ", has also " + ring.state().describeUse()
                         + "; the two rings cannot merge";
@@ -86,7 +86,7 @@ public final class OtherRings {
                         && Long.compareUnsigned(
                                         view.id().foundation(), other.view().foundation())
                                 < 0;
-        if (other.used() || smaller) {
+        if (other.sold() || smaller) {
             dissolve("the ring merges into the ring of " + other.inm());
         }
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
+import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.BidDetails;
 import org.gavel.protocol.auction.Bidders;
 import org.gavel.protocol.auction.CommandId;
@@ -20,13 +21,12 @@ import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.Standing;
-import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
- * The part of {@link AuctionState} that applies each {@link RelayedBid} once. A first submission has the outcome of an
+ * The part of an auction's state that applies each {@link RelayedBid} once. A first submission has the outcome of an
  * ordinary bid by the guest. Any other has an outcome of the type {@link RelayedBid#TYPE} and changes nothing.
  *
  * <p>When a table is full, the guest who holds the most of it loses their oldest entry, so that one guest's flood of
@@ -43,13 +43,26 @@ public final class RelayedBids {
     private static final List<ReasonCode> REFUSALS = List.of(ReasonCode.GUEST_BLOCKED, ReasonCode.UNKNOWN_GUEST);
     private static final int CODE_CHARS_MAX = 40;
 
-    private final AuctionState auction;
+    /** The auction that judges the bids. */
+    public interface Auction {
+        Outcome bid(CommandId id, AuctionCommand command);
+
+        void onBlocked(RelayedBid bid);
+
+        Outcome outcome(String type, Result result, Uid by, long amountCents, Reason why);
+
+        boolean isSale();
+
+        Optional<LotState> lot(String number);
+    }
+
+    private final Auction auction;
     private final Bidders bidders;
     private final Map<Uid, GuestMemory> guests = new LinkedHashMap<>();
     private int keyCount;
     private int lotCount;
 
-    public RelayedBids(AuctionState auction, Bidders bidders) {
+    public RelayedBids(Auction auction, Bidders bidders) {
         this.auction = auction;
         this.bidders = bidders;
     }

@@ -41,6 +41,7 @@ public final class Sale {
     private final SaleEditor editor;
     private final SaleBidding bidding;
     private final SaleCorrections corrections;
+    private final SaleCorrections olderCorrections;
 
     private RuleSet rules;
 
@@ -63,6 +64,7 @@ public final class Sale {
         editor = new SaleEditor(auction, lots, clock, rostrum, totals);
         bidding = new SaleBidding(auction.auctionId(), lots, clock, rostrum, paddles, totals, recorder);
         corrections = new SaleCorrections(lots, clock, rostrum, paddles, totals, recorder, prices);
+        olderCorrections = new OlderSaleCorrections(lots, clock, rostrum, paddles, totals, recorder, prices);
     }
 
     // ---------------------------------------------------------------- Commands of clerks and bidders
@@ -106,8 +108,8 @@ public final class Sale {
             case REOFFER -> rostrum.reoffer(word.lot(), timeMs).withRemark(Reason.ofText(word.text()));
             case RESTORE -> rostrum.restoreLot(word.lot(), timeMs, rules);
             case END -> rostrum.endSale();
-            case UNDO -> corrections.undo(word.lot(), word.paddle(), Reason.ofText(word.text()), context());
-            case REMOVE_BIDS -> corrections.removeBids(word.paddle(), Reason.ofText(word.text()), timeMs, context());
+            case UNDO -> corrections().undo(word.lot(), word.paddle(), Reason.ofText(word.text()), context());
+            case REMOVE_BIDS -> corrections().removeBids(word.paddle(), Reason.ofText(word.text()), timeMs, context());
             case CLOSE_LOTS -> clock.closeLots(word.lot(), timeMs, rules);
             case MOVE_END -> clock.moveEnd(word.lot(), word.byMs(), timeMs);
             case CLOSES -> clock.setClosingTime(word.atMs(), word.sentAtMs(), timeMs);
@@ -139,7 +141,7 @@ public final class Sale {
 
     public void amend(Amendments amendments) {
         paddles.setBills(amendments.bills());
-        corrections.amend(amendments);
+        corrections().amend(amendments);
     }
 
     /** Ends one lot whose time is up, or else opens the next lot. Returns null if neither is due. */
@@ -185,15 +187,15 @@ public final class Sale {
     }
 
     public boolean lacks(Amendments amendments) {
-        return !paddles.bills().equals(amendments.bills()) || corrections.lacks(amendments);
+        return !paddles.bills().equals(amendments.bills()) || corrections().lacks(amendments);
     }
 
     public RemovalPreview previewRemoval(int paddle, long timeMs) {
-        return corrections.previewRemoval(paddle, timeMs, context());
+        return corrections().previewRemoval(paddle, timeMs, context());
     }
 
     public RemovalPreview previewUndo(String number, int paddle) {
-        return corrections.previewUndo(number, paddle, context());
+        return corrections().previewUndo(number, paddle, context());
     }
 
     public long lotTime(long timeMs) {
@@ -245,5 +247,9 @@ public final class Sale {
         paddles.setBills(snapshot.bills());
         clock.restore(snapshot);
         rostrum.restore(snapshot);
+    }
+
+    private SaleCorrections corrections() {
+        return rules.includes(RuleSet.FORMAT_19) ? corrections : olderCorrections;
     }
 }

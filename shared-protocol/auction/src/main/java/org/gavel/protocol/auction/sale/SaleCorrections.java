@@ -23,9 +23,9 @@ import org.gavel.protocol.auction.history.Strikes;
 
 /**
  * Decides which bids, purchases and hammers of a sale may be taken back, and takes them back. {@link BidCorrections}
- * works out the prices that remain.
+ * works out the prices that remain. {@link OlderSaleCorrections} has what earlier releases did differently.
  */
-final class SaleCorrections {
+sealed class SaleCorrections permits OlderSaleCorrections {
     private final SaleList lots;
     private final SaleClock clock;
     private final SaleRostrum rostrum;
@@ -55,33 +55,32 @@ final class SaleCorrections {
 
     /** Takes back the last step on a lot, or the last one of a paddle unless that is 0. */
     CommandResult undo(String number, int paddle, Reason remark, SaleContext sale) {
-        RuleSet rules = sale.rules();
         LotState lot = rostrum.lotOrCurrent(number);
         if (lot == null) {
             return number.isEmpty()
                     ? CommandResult.rejected(ReasonCode.NOTHING_TO_UNDO)
                     : LotRejections.unknown(number);
         }
-        boolean isOpen = lot.phase() == LotPhase.OPEN;
-        if (lot.lot().hasFixedPrice() && (paddle != 0 || isOpen)) {
+        if (lot.lot().hasFixedPrice() && (paddle != 0 || lot.phase() == LotPhase.OPEN)) {
             return undoPurchase(lot, paddle, remark, sale);
         }
         if (clock.isClosing(lot)) {
             return CommandResult.rejected(ReasonCode.LOT_TIME_OVER, lot.lot().number());
         }
-        boolean isForGuest = paddle != 0 && rules.includes(RuleSet.FORMAT_19);
-        if (isForGuest && lot.phase() != LotPhase.SOLD) {
+        return undoBidding(lot, paddle, remark, sale);
+    }
+
+    CommandResult undoBidding(LotState lot, int paddle, Reason remark, SaleContext sale) {
+        boolean isOpen = lot.phase() == LotPhase.OPEN;
+        if (paddle != 0 && lot.phase() != LotPhase.SOLD) {
             return undoCommand(lot, paddle, remark, sale);
         }
-        if (isOpen && !lot.earlier().isEmpty() && !rules.includes(RuleSet.FORMAT_19)) {
-            return undone(lot.lastEntered(sale.bidders()), totals.countBids(lot, lot.withoutLastBid()), remark, rules);
-        }
-        if (isOpen && lot.standing().bids() > 0 && rules.includes(RuleSet.FORMAT_18)) {
+        if (isOpen && lot.standing().bids() > 0) {
             return undoCommand(lot, 0, remark, sale);
         }
         if (sale.terms().way() == SaleWay.LIVE
                 && lot.lot().isKey(rostrum.front())
-                && (!isForGuest || paddle == paddles.ofLeader(lot))
+                && (paddle == 0 || paddle == paddles.ofLeader(lot))
                 && (lot.phase() == LotPhase.SOLD || lot.phase() == LotPhase.PASSED)) {
             return undoHammer(lot, remark, sale);
         }
@@ -97,11 +96,14 @@ final class SaleCorrections {
         Undone hammer = lot.phase() == LotPhase.SOLD
                 ? Undone.of(Undone.Kind.SOLD, sale.bidders().of(lot.standing().leader()), lot.hammerCents())
                 : Undone.of(Undone.Kind.PASSED, null, 0);
+        return undone(hammer, reopened(lot, clock.liveEndMs()), remark, sale.rules());
+    }
+
+    LotState reopened(LotState lot, long endsAtMs) {
         // The start price may have changed while the lot was passed.
-        LotState reopened = lot.standing().bids() == 0 && sale.rules().includes(RuleSet.FORMAT_19)
-                ? lot.opened(clock.liveEndMs())
-                : lot.withPhase(LotPhase.OPEN).withEnd(clock.liveEndMs());
-        return undone(hammer, reopened, remark, sale.rules());
+        return lot.standing().bids() == 0
+                ? lot.opened(endsAtMs)
+                : lot.withPhase(LotPhase.OPEN).withEnd(endsAtMs);
     }
 
     /** Takes back the last unit that a paddle holds, or that anybody holds if the paddle is 0. */
@@ -113,7 +115,7 @@ final class SaleCorrections {
             ReasonCode code = paddle == 0 ? ReasonCode.NO_BID_TO_UNDO : ReasonCode.NO_PURCHASE_TO_UNDO;
             return CommandResult.rejected(code, lot.lot().number(), paddle);
         }
-        Purchases.Order taken = sale.rules().includes(RuleSet.FORMAT_11) ? unit : before.orderOf(unit);
+        Purchases.Order taken = takenBackWith(unit, before, sale.rules());
         LotState now = lot.withPurchases(before.without(taken));
         totals.countPurchases(now.purchases().orders().size() - before.orders().size(), -taken.totalCents());
         boolean unsold = now.phase() == LotPhase.SOLD && !now.canBeSold();
@@ -123,6 +125,11 @@ final class SaleCorrections {
                 unsold ? now.withPhase(LotPhase.PASSED) : now,
                 remark,
                 sale.rules());
+    }
+
+    /** Returns all that an undo of this unit takes back. */
+    Purchases.Order takenBackWith(Purchases.Order unit, Purchases purchases, RuleSet rules) {
+        return unit;
     }
 
     /** Takes back the last command of a paddle, or the lot's last step if the paddle is 0. */
@@ -141,16 +148,15 @@ final class SaleCorrections {
     }
 
     /** Stores a lot as it is after an undo, and strikes the step from its history. */
-    private CommandResult undone(Undone what, LotState lot, Reason remark, RuleSet rules) {
+    CommandResult undone(Undone what, LotState lot, Reason remark, RuleSet rules) {
         lots.put(lot);
         recorder.rewrite(lot, lines -> Strikes.ofUndo(lines, what.kind(), lot));
         return announce(what, lot, remark, rules);
     }
 
-    private CommandResult announce(Undone what, LotState lot, Reason remark, RuleSet rules) {
+    CommandResult announce(Undone what, LotState lot, Reason remark, RuleSet rules) {
         recorder.onUndone(lot, what, remark);
-        CommandResult result = CommandResult.done(lot).withRemark(remark);
-        return rules.includes(RuleSet.FORMAT_8) ? result.withUndone(what) : result;
+        return CommandResult.done(lot).withRemark(remark).withUndone(what);
     }
 
     RemovalPreview previewUndo(String number, int paddle, SaleContext sale) {
@@ -165,26 +171,21 @@ final class SaleCorrections {
     // ---------------------------------------------------------------- Removing all bids of a guest
 
     CommandResult removeBids(int paddle, Reason remark, long timeMs, SaleContext sale) {
-        if (!sale.rules().includes(RuleSet.FORMAT_18)) {
-            return CommandResult.rejected(ReasonCode.UNKNOWN_SALE_COMMAND);
-        }
         if (sale.bidders().isShared(paddle)) {
             return CommandResult.rejected(ReasonCode.PADDLE_SHARED, paddle);
         }
         Participant guest = sale.bidders().ofPaddle(paddle);
-        return guest != null && store(prices.remove(coveredByRemoval(timeMs, sale.rules()), guest, remark, sale))
+        return guest != null && store(prices.remove(coveredByRemoval(timeMs), guest, remark, sale))
                 ? CommandResult.doneFor(guest).withRemark(remark)
                 : CommandResult.rejected(ReasonCode.NO_BIDS_TO_REMOVE, paddle);
     }
 
     RemovalPreview previewRemoval(int paddle, long timeMs, SaleContext sale) {
-        return prices.previewRemoval(coveredByRemoval(timeMs, sale.rules()), paddle, sale);
+        return prices.previewRemoval(coveredByRemoval(timeMs), paddle, sale);
     }
 
-    private List<LotState> coveredByRemoval(long timeMs, RuleSet rules) {
-        return rules.includes(RuleSet.FORMAT_19)
-                ? lots.all().stream().filter(this::canLoseBids).toList()
-                : clock.running("", timeMs);
+    List<LotState> coveredByRemoval(long timeMs) {
+        return lots.all().stream().filter(this::canLoseBids).toList();
     }
 
     private boolean canLoseBids(LotState lot) {

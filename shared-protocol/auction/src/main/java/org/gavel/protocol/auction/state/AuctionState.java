@@ -10,7 +10,6 @@ import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.AuctionRules;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.BidDetails;
-import org.gavel.protocol.auction.BidEffect;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Bidders;
 import org.gavel.protocol.auction.CommandId;
@@ -23,7 +22,6 @@ import org.gavel.protocol.auction.NamedCurrency;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.Outcome.Result;
 import org.gavel.protocol.auction.Participant;
-import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.Recomputed;
@@ -40,7 +38,6 @@ import org.gavel.protocol.auction.relay.FirstAnswer;
 import org.gavel.protocol.auction.relay.RelayedBids;
 import org.gavel.protocol.auction.sale.Amendments;
 import org.gavel.protocol.auction.sale.Sale;
-import org.gavel.protocol.auction.sale.SaleClock;
 import org.gavel.protocol.auction.sale.SaleRecord;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
@@ -52,7 +49,7 @@ import org.gavel.protocol.wire.MalformedException;
  * One auction, as the replicated state of its group: equal commands in equal order give equal states and outcomes. Total: whatever the
  * bytes of a command are, it is accepted, rejected or void, and only an accepted one changes anything but the auction's time.
  */
-public final class AuctionState {
+public final class AuctionState implements RelayedBids.Auction {
     /** Auction time is capped far from overflow; no auction gets there. */
     private static final long TIME_MS_MAX = Long.MAX_VALUE / 4;
 
@@ -60,16 +57,14 @@ public final class AuctionState {
     private final RelayedBids relayed = new RelayedBids(this, bidders);
     private AuctionTerms terms;
     private AuctionPhase phase = AuctionPhase.PENDING;
-    private Standing standing = Standing.NONE;
-    private CommandId leadingBid = CommandId.NONE;
-    private HighBid highBid = HighBid.PLAIN;
+    /** The totals of a sale. A single auction has a standing of its own. */
+    private Standing totals = Standing.NONE;
     private long timeMs;
-    /** The auction time at which an auction of one item went into a break, or -1. A sale has a clock of its own. */
-    private long pausedAtMs = -1;
     private boolean sold;
     private Reason reason = Reason.NONE;
-    /** Null in an auction of one item. */
+    /** Once the auction is open, exactly one of these two is not null. */
     private Sale sale;
+    private SingleAuction single;
     private final LineRecorder recorder;
     private final BidCorrections corrections;
 
@@ -197,25 +192,40 @@ public final class AuctionState {
             return outcome("open", Result.VOID, Uid.NOBODY, 0, ReasonCode.ALREADY_OPEN.with());
         }
         terms = opened;
-        standing = Standing.opening(opened.item().startPriceCents(), timeMs + opened.durationMs());
-        sale = opened.item().sale() == null ? null : new Sale(opened, bidders, rules, standing.endsAtMs(), recorder, corrections);
+        begin(Standing.opening(opened.item().startPriceCents(), timeMs + opened.durationMs()), rules);
         phase = AuctionPhase.RUNNING;
         return outcome("open", Result.ACCEPTED, Uid.NOBODY, 0, Reason.NONE);
     }
 
+    private void begin(Standing standing, RuleSet rules) {
+        boolean isSale = terms != null && terms.item().sale() != null;
+        totals = standing;
+        sale = isSale ? new Sale(terms, bidders, rules, standing.endsAtMs(), recorder, corrections) : null;
+        single = isSale || terms == null ? null : new SingleAuction(terms, bidders, standing, recorder);
+    }
+
+    /** Checks that the auction accepts bids and participants at this auction time. */
+    private Optional<Reason> checkOpen(long atMs) {
+        Standing standing = standing();
+        return switch (phase) {
+            case PENDING -> Optional.of(ReasonCode.NOT_OPEN_YET.with());
+            case CLOSED -> Optional.of((sold ? ReasonCode.CLOSED : ReasonCode.CLOSED_UNSOLD).with(standing.priceCents()));
+            case RUNNING -> isBought() ? Optional.of(ReasonCode.BOUGHT.with(standing.priceCents())) : AuctionRules.checkTime(standing.endsAtMs(), clockMs(atMs));
+        };
+    }
+
     private Outcome join(Uid client, String name, int paddle) {
-        Optional<Reason> refusal = AuctionRules.checkOpen(this, timeMs).or(() -> bidders.checkAdmission(client, name));
+        Optional<Reason> refusal = checkOpen(timeMs).or(() -> bidders.checkAdmission(client, name));
         if (refusal.isPresent()) {
             return outcome("join", Result.REJECTED, client, 0, refusal.get());
         }
         Participant joined = sale == null ? bidders.admitted(client, name, false) : bidders.admittedWithPaddle(client, name, paddle);
         bidders.put(joined);
         recorder.onNamed(joined);
-        if (client.equals(standing.leader())) {
-            standing = standing.withLeaderName(joined.name());
-        }
         if (sale != null) {
             sale.rename(joined);
+        } else {
+            single.rename(joined);
         }
         return outcome("join", Result.ACCEPTED, client, 0, Reason.NONE);
     }
@@ -229,45 +239,23 @@ public final class AuctionState {
             return outcome("leave", Result.REJECTED, client, 0, ReasonCode.NOT_A_PARTICIPANT.with());
         }
         // A leader's bid stands: leaving takes back no bid.
-        return Outcome.of("leave", Result.ACCEPTED, client, leaver.name(), 0, standing, false, "");
+        return Outcome.of("leave", Result.ACCEPTED, client, leaver.name(), 0, standing(), false, "");
     }
 
     /** Applies a bid, a maximum or a buy-now. */
+    @Override
     public Outcome bid(CommandId id, AuctionCommand command) {
-        Uid client = id.client();
-        BidKind kind = BidKind.ofType(command.type());
-        long amountCents = command.amountCents();
         if (sale != null) {
-            return say(id, command.word() == null ? SaleWord.bid(kind, "", amountCents, 0) : command.word());
+            return say(id, command.word() == null ? SaleWord.bid(BidKind.ofType(command.type()), "", command.amountCents(), 0) : command.word());
         }
-        Optional<Reason> refusal = AuctionRules.checkItem(this, timeMs, client);
-        if (refusal.isEmpty()) {
-            refusal = PriceRules.of(terms.item()).check(kind, standing, client, amountCents);
-        }
-        Participant known = bidders.of(client);
-        if (refusal.isEmpty() && known == null) {
-            refusal = bidders.checkAdmission(client, command.name());
-        }
-        if (refusal.isPresent()) {
-            recorder.onRefused("", SaleWord.bid(kind, "", amountCents, 0), known != null ? known : bidders.admitted(client, command.name(), false), refusal.get());
-            return told(CommandResult.rejectedBid(kind, amountCents, null, null, refusal.get()), client);
-        }
-        Participant bidder = known == null ? bidders.admitted(client, command.name(), false) : known;
-        BidEffect effect = PriceRules.of(terms.item()).place(kind, standing, highBid.maximumCents(), bidder, amountCents);
-        bidders.put(effect.placesBid() ? bidder.withBid() : bidder);
-        recorder.onBid("", kind, amountCents, bidder, false, effect);
-        highBid = highBid.after(kind, effect);
-        leadingBid = effect.isWonBy(client) ? id : leadingBid;
-        if (effect.placesBid()) {
-            // A buy-now moves the end to the present, so the auctioneer appends the close at once.
-            standing = effect.after().withEnd(highBid.bought() ? timeMs : AuctionRules.endAfterBid(terms, standing.endsAtMs(), timeMs));
-        }
-        return told(CommandResult.acceptedBid(kind, effect, null, bidder, bidders), client);
+        // An auction that is not open yet has no terms, and needs none to reject the bid.
+        SingleAuction auction = single != null ? single : new SingleAuction(null, bidders, totals, recorder);
+        return told(auction.bid(id, command, timeMs, checkOpen(timeMs)), id.client());
     }
 
     /** What is said to a sale of many lots. */
     private Outcome say(CommandId id, SaleWord word) {
-        Optional<Reason> closed = AuctionRules.checkOpen(this, timeMs);
+        Optional<Reason> closed = checkOpen(timeMs);
         CommandResult ruling = closed.isPresent() ? CommandResult.rejected(word, null, null, closed.get()) : sale.apply(id, word, timeMs);
         terms = sale.auctionTerms();
         if (ruling.announced() == SaleAction.END) {
@@ -282,12 +270,12 @@ public final class AuctionState {
 
     /** Of a lot the standing is that lot's; of the whole sale that of all lots together. */
     private Outcome told(CommandResult ruling, Uid by, String type) {
-        standing = sale == null ? standing : sale.standing(standing.endsAtMs());
+        totals = sale == null ? totals : sale.standing(totals.endsAtMs());
         Participant bidder = ruling.bidder() != null ? ruling.bidder() : bidders.of(by);
         Uid whose = ruling.bidder() != null ? ruling.bidder().uid() : by;
         Participant leader = ruling.lot() == null ? null : bidders.of(ruling.lot().standing().leader());
         return new Outcome(type, ruling.accepted() ? Result.ACCEPTED : Result.REJECTED, whose,
-                bidder != null ? bidder.shownName() : whose.isNobody() ? "" : whose.shortForm(), ruling.amountCents(), ruling.lot() == null ? standing : ruling.lot().standing(), false,
+                bidder != null ? bidder.shownName() : whose.isNobody() ? "" : whose.shortForm(), ruling.amountCents(), ruling.lot() == null ? standing() : ruling.lot().standing(), false,
                 ruling.reason(), CommandId.NONE, ruling.lot() == null ? "" : ruling.lot().lot().number(), leader == null ? 0 : leader.paddle(), ruling.details());
     }
 
@@ -327,9 +315,8 @@ public final class AuctionState {
         }
         if (sale != null) {
             sale.endMaximums(bidder);
-        } else if (maximumOf(bidder, "") > 0) {
-            recorder.onMaximumEnded("", bidder);
-            highBid = highBid.withoutMaximum();
+        } else {
+            single.endMaximums(bidder);
         }
         return outcome(EndMaximums.TYPE, Result.ACCEPTED, Uid.NOBODY, 0, Reason.NONE);
     }
@@ -357,7 +344,7 @@ public final class AuctionState {
 
     private Outcome close() {
         if (phase == AuctionPhase.RUNNING && sale != null) {
-            CommandResult ruling = timeMs < standing.endsAtMs() ? sale.tick(timeMs) : sale.closeOne(timeMs);
+            CommandResult ruling = timeMs < standing().endsAtMs() ? sale.tick(timeMs) : sale.closeOne(timeMs);
             if (ruling != null) {
                 return told(ruling, Uid.NOBODY);
             }
@@ -368,8 +355,8 @@ public final class AuctionState {
         if (phase != AuctionPhase.RUNNING) {
             return notRunning("close");
         }
-        if (isInBreak() || timeMs < standing.endsAtMs()) {
-            return outcome("close", Result.VOID, Uid.NOBODY, 0, ReasonCode.CLOSE_TOO_EARLY.with(timeMs, standing.endsAtMs()));
+        if (isInBreak() || timeMs < standing().endsAtMs()) {
+            return outcome("close", Result.VOID, Uid.NOBODY, 0, ReasonCode.CLOSE_TOO_EARLY.with(timeMs, standing().endsAtMs()));
         }
         return finish();
     }
@@ -379,59 +366,53 @@ public final class AuctionState {
      * applies it to the state that begins the new log. An auction whose time is up is left to close.
      */
     public void beginBreak(long atMs) {
-        if (sale == null && !isInBreak() && AuctionRules.checkOpen(this, Math.max(timeMs, atMs)).isEmpty()) {
+        if (single != null && !isInBreak() && checkOpen(Math.max(timeMs, atMs)).isEmpty()) {
             timeMs = Math.max(timeMs, atMs);
-            pausedAtMs = timeMs;
+            single.beginBreak(timeMs);
         }
     }
 
     /** Anybody may end the break, because the seller's key may have been lost with the computer that the backup replaces. */
     private Outcome resume(Uid client) {
-        long leftMs = Math.max(standing.endsAtMs() - pausedAtMs, Math.min(SaleClock.LEFT_MS_MIN, terms.durationMs()));
-        standing = standing.withEnd(timeMs + leftMs);
-        pausedAtMs = -1;
+        single.resume(timeMs);
         return outcome(SaleAction.RESUME.word(), Result.ACCEPTED, client, 0, Reason.NONE);
     }
 
     /** Returns true if this is an auction of one item in a break. */
     public boolean isInBreak() {
-        return pausedAtMs >= 0;
+        return single != null && single.isInBreak();
     }
 
     /** Returns the time against which {@link Standing#endsAtMs} is measured. It stops during a single auction's break. */
     public long clockMs(long auctionTimeMs) {
-        return isInBreak() ? pausedAtMs : auctionTimeMs;
+        return isInBreak() ? single.pausedAtMs() : auctionTimeMs;
     }
 
     private Outcome endEarly(Uid client) {
-        Optional<Reason> refusal = AuctionRules.checkOpen(this, timeMs).or(() -> AuctionRules.checkSeller(terms, client));
+        Optional<Reason> refusal = checkOpen(timeMs).or(() -> AuctionRules.checkSeller(terms, client));
         if (refusal.isPresent()) {
             return outcome(EntryKind.END_EARLY.word(), Result.REJECTED, client, 0, refusal.get());
         }
-        standing = standing.withEnd(timeMs);
-        recorder.onEndedEarly();
+        single.endEarly(timeMs);
         return finish();
     }
 
     private Outcome finish() {
         phase = AuctionPhase.CLOSED;
-        pausedAtMs = -1;
-        highBid = highBid.withoutMaximum();
-        sold = sale == null && AuctionRules.isSold(terms, standing);
         if (sale != null) {
-            standing = sale.standing(timeMs);
+            totals = sale.standing(timeMs);
             reason = sale.summary();
-        } else if (!sold) {
-            reason = standing.bids() == 0 ? ReasonCode.NO_BIDS.with() : ReasonCode.RESERVE_NOT_REACHED.with(terms.item().reserveCents());
-        }
-        if (sale == null) {
-            recorder.onHammer("", sold, standing.leader(), standing.priceCents(), false);
+        } else {
+            Optional<Reason> unsold = single.finish();
+            sold = unsold.isEmpty();
+            reason = unsold.orElse(Reason.NONE);
         }
         recorder.onFinished(Stream.concat(Stream.of(terms.seller()), sale == null ? Stream.empty() : sale.clerks().stream()).toList());
         return outcome("closed", Result.ACCEPTED, Uid.NOBODY, 0, reason);
     }
 
     /** Records a bid that the auctioneer has refused because its guest is blocked. */
+    @Override
     public void onBlocked(RelayedBid bid) {
         Optional<String> number = sale == null ? Optional.of("") : lot(bid.lot()).map(lot -> lot.lot().number());
         number.ifPresent(lot -> recorder.onRefused(lot, bid.command().word(), new Participant(bid.guest(), bid.name(), 0, bid.paddle()), ReasonCode.GUEST_BLOCKED.with()));
@@ -457,15 +438,16 @@ public final class AuctionState {
         return sale == null ? new RemovalPreview(List.of(), List.of()) : sale.previewUndo(lot, paddle);
     }
 
+    @Override
     public Outcome outcome(String type, Result result, Uid by, long amountCents, Reason why) {
-        return outcome(type, result, by, amountCents, why, type.equals("closed") ? highBid.details() : BidDetails.NONE);
+        return outcome(type, result, by, amountCents, why, type.equals("closed") ? highBid().details() : BidDetails.NONE);
     }
 
     private Outcome outcome(String type, Result result, Uid by, long amountCents, Reason why, BidDetails details) {
         Participant participant = bidders.of(by);
         String name = participant != null ? participant.name() : by.isNobody() ? "" : by.shortForm();
-        return new Outcome(type, result, by, name, amountCents, standing, sold && type.equals("closed"), why,
-                type.equals("closed") ? leadingBid : CommandId.NONE, "", 0, details);
+        return new Outcome(type, result, by, name, amountCents, standing(), sold && type.equals("closed"), why,
+                type.equals("closed") ? leadingBid() : CommandId.NONE, "", 0, details);
     }
 
     /** When the auctioneer has to say that it is time, in auction time: this auction ends then, or one of its lots does, or the next one comes. */
@@ -473,10 +455,11 @@ public final class AuctionState {
         if (isInBreak()) {
             return Long.MAX_VALUE;
         }
-        return sale == null ? standing.endsAtMs() : Math.min(standing.endsAtMs(), sale.dueAtMs());
+        return sale == null ? standing().endsAtMs() : Math.min(standing().endsAtMs(), sale.dueAtMs());
     }
 
     /** True if it sells many lots. */
+    @Override
     public boolean isSale() {
         return sale != null;
     }
@@ -492,20 +475,21 @@ public final class AuctionState {
      * @param lot the lot's number; an auction of one item ignores it
      */
     public long maximumOf(Uid bidder, String lot) {
-        return sale != null ? sale.maximumOf(bidder, lot) : bidder.equals(standing.leader()) ? highBid.maximumCents() : 0;
+        return sale != null ? sale.maximumOf(bidder, lot) : single != null ? single.maximumOf(bidder) : 0;
     }
 
     /** Returns the bidders who have a maximum, or whose maximum an undo or a restored lot would bring back. */
     public List<Uid> maximumHolders() {
-        return sale != null ? sale.maximumHolders() : highBid.maximumCents() > 0 ? List.of(standing.leader()) : List.of();
+        return sale != null ? sale.maximumHolders() : single != null ? single.maximumHolders() : List.of();
     }
 
     /** Returns true if the single item was bought at its buy-now price. The auction then waits only for its close. */
     public boolean isBought() {
-        return highBid.bought();
+        return highBid().bought();
     }
 
     /** Returns a lot of a sale of many lots. */
+    @Override
     public Optional<LotState> lot(String number) {
         return Optional.ofNullable(sale == null ? null : sale.lot(number));
     }
@@ -525,7 +509,15 @@ public final class AuctionState {
     }
 
     public Standing standing() {
-        return standing;
+        return single != null ? single.standing() : totals;
+    }
+
+    private HighBid highBid() {
+        return single != null ? single.highBid() : HighBid.PLAIN;
+    }
+
+    private CommandId leadingBid() {
+        return single != null ? single.leadingBid() : CommandId.NONE;
     }
 
     /** Auction time of the latest entry applied, ms since open. */
@@ -566,8 +558,8 @@ public final class AuctionState {
     }
 
     public AuctionSnapshot snapshot() {
-        return new AuctionSnapshot(terms, phase, standing, leadingBid, timeMs, sold, reason, participants(), sale == null ? null : sale.snapshot(), highBid,
-                relayed.snapshot(), pausedAtMs);
+        return new AuctionSnapshot(terms, phase, standing(), leadingBid(), timeMs, sold, reason, participants(), sale == null ? null : sale.snapshot(), highBid(),
+                relayed.snapshot(), single == null ? -1 : single.pausedAtMs());
     }
 
     /** Puts a snapshot's state in place of the present one. The history then has only the bids that the snapshot names. */
@@ -580,17 +572,15 @@ public final class AuctionState {
         recorder.restore(() -> history != null ? history : OlderHistory.of(snapshot));
         terms = snapshot.terms();
         phase = snapshot.phase();
-        standing = snapshot.standing();
-        leadingBid = snapshot.leadingBid();
-        highBid = snapshot.highBid();
         timeMs = snapshot.timeMs();
-        pausedAtMs = snapshot.pausedAtMs();
         sold = snapshot.sold();
         reason = snapshot.reason();
         bidders.replaceAll(snapshot.participants());
         relayed.restore(snapshot.guests());
-        sale = terms == null || terms.item().sale() == null ? null : new Sale(terms, bidders, RuleSet.FORMAT_7, standing.endsAtMs(), recorder, corrections);
-        if (snapshot.sale() != null) {
+        begin(snapshot.standing(), RuleSet.FORMAT_7);
+        if (single != null) {
+            single.restore(snapshot);
+        } else if (snapshot.sale() != null) {
             sale.restore(snapshot.sale());
         }
     }
