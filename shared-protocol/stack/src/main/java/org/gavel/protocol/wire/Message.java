@@ -60,8 +60,8 @@ public sealed interface Message {
     /** Every member answers a Hello; {@code inm} null where the member knows none. */
     record HelloReply(NodeRef member, ViewId view, @OrNull NodeRef inm) implements Message { }
 
-    /** The INM, every heartbeat: this cluster exists. {@code used}: the ring has users' data. */
-    record Announce(ViewId view, NodeRef inm, int members, boolean used) implements Message { }
+    /** The INM, every heartbeat: this cluster exists. {@code sold} says that the ring has users' data. */
+    record Announce(ViewId view, NodeRef inm, int members, boolean sold) implements Message { }
 
     /** A sentence to a party that is turned away: another version, a twin with the same uid, a name that is another's. */
     record Refused(String code, String sentence) implements Message {
