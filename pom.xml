@@ -39,6 +39,7 @@
 
     <!-- The two runnable jars carry their libraries' licences here, and the packages copy them. -->
     <licences.folder>${project.build.outputDirectory}/META-INF/licences</licences.folder>
+    <licences.skip>true</licences.skip>
 
     <license-plugin.version>2.7.1</license-plugin.version>
     <gson.version>2.15.0</gson.version>
@@ -111,7 +112,7 @@
         <groupId>com.formdev</groupId><artifactId>flatlaf-fonts-inter</artifactId><version>${inter.version}</version>
         <exclusions><exclusion><groupId>com.formdev</groupId><artifactId>flatlaf</artifactId></exclusion></exclusions>
       </dependency>
-      <dependency><groupId>org.testfx</groupId><artifactId>testfx-junit5</artifactId><version>${testfx.version}</version></dependency>
+      <dependency><groupId>org.testfx</groupId><artifactId>testfx-core</artifactId><version>${testfx.version}</version></dependency>
       <dependency><groupId>org.testfx</groupId><artifactId>openjfx-monocle</artifactId><version>${monocle.version}</version></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
@@ -143,6 +144,31 @@
               <execution>
                 <goals><goal>add-test-source</goal></goals>
                 <configuration><sources><source>${gavel.stackFixtures}</source><source>${gavel.auctionFixtures}</source></sources></configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- 'verify' fails on a declared library that no class uses. -->
+                <id>unused-libraries</id>
+                <goals><goal>analyze-only</goal></goals>
+                <configuration>
+                  <skip>${maven.test.skip}</skip>
+                  <failOnWarning>true</failOnWarning>
+                  <ignoreAllNonTestScoped>true</ignoreAllNonTestScoped>
+                  <ignoredUsedUndeclaredDependencies><ignored>*</ignored></ignoredUsedUndeclaredDependencies>
+                  <ignoredUnusedDeclaredDependencies>
+                    <!-- These jars stand for others, which have the classes. -->
+                    <ignored>org.junit.jupiter:junit-jupiter</ignored>
+                    <ignored>org.openjfx</ignored>
+                    <!-- Gavel loads a font, a script and a windowing toolkit from these by name. -->
+                    <ignored>com.formdev:flatlaf-fonts-inter</ignored>
+                    <ignored>com.deque.html.axe-core:selenium</ignored>
+                    <ignored>org.testfx:openjfx-monocle</ignored>
+                  </ignoredUnusedDeclaredDependencies>
+                </configuration>
               </execution>
             </executions>
           </plugin>
@@ -289,6 +315,7 @@
               <phase>prepare-package</phase>
               <goals><goal>unpack-dependencies</goal></goals>
               <configuration>
+                <skip>${licences.skip}</skip>
                 <includeScope>runtime</includeScope>
                 <excludeGroupIds>org.gavel</excludeGroupIds>
                 <includes>**/LICENSE*,**/NOTICE*,**/license.txt</includes>
@@ -303,6 +330,7 @@
               <phase>process-classes</phase>
               <goals><goal>unpack</goal></goals>
               <configuration>
+                <skip>${licences.skip}</skip>
                 <artifactItems>
                   <artifactItem>
                     <groupId>org.codehaus.mojo</groupId><artifactId>license-maven-plugin</artifactId><version>${license-plugin.version}</version>

@@ -8,6 +8,7 @@
   <description>The JavaFX window: the ring, the auctions, the timeline</description>
 
   <properties>
+    <licences.skip>false</licences.skip>
     <!-- The tests draw into memory, and their robot does not slow down for spectators, unless the profile 'watch' is active. -->
     <gavel.display>-Dglass.platform=Monocle -Dmonocle.platform=Headless -Dheadless.geometry=1920x1200-32 -Dprism.text=t2k -Djava.awt.headless=true -Dtestfx.headless=true -Dtestfx.robot.write_sleep=0 -Dtestfx.robot.move_max_count=1</gavel.display>
     <!-- On the class path, for the machine that builds: natives of one system's two processors share their file names. The jar also has every kind in a folder of its own. -->
@@ -56,7 +57,7 @@
       <id>test-libraries</id>
       <activation><property><name>!quick</name></property></activation>
       <dependencies>
-        <dependency><groupId>org.testfx</groupId><artifactId>testfx-junit5</artifactId><scope>test</scope></dependency>
+        <dependency><groupId>org.testfx</groupId><artifactId>testfx-core</artifactId><scope>test</scope></dependency>
         <dependency><groupId>com.google.zxing</groupId><artifactId>core</artifactId><scope>test</scope></dependency>
         <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit</artifactId><scope>test</scope></dependency>
       </dependencies>

@@ -7,6 +7,10 @@
   <name>Gavel: node and terminal client</name>
   <description>The server node, the terminal client, the demo and the benchmark</description>
 
+  <properties>
+    <licences.skip>false</licences.skip>
+  </properties>
+
   <dependencies>
     <dependency><groupId>org.gavel</groupId><artifactId>protocol-stack</artifactId></dependency>
     <dependency><groupId>org.gavel</groupId><artifactId>protocol-auction</artifactId></dependency>
