@@ -16,6 +16,8 @@ import org.gavel.protocol.wire.InjectedFault;
  * opened.
  */
 public abstract class ReadOnlyFeed implements ClusterFeed, NodeCommands {
+    private static final String NOT_CONNECTED = "the app is not connected to a cluster";
+
     protected final FeedBuffer buffer = new FeedBuffer();
     private final String why;
     private final AuctionHouse house;
@@ -52,12 +54,12 @@ public abstract class ReadOnlyFeed implements ClusterFeed, NodeCommands {
 
     @Override
     public CompletableFuture<AuctionLog> readLog(NodeStatus auctioneer) {
-        return refusal();
+        return CompletableFuture.failedFuture(new RefusedException(NOT_CONNECTED));
     }
 
     @Override
     public CompletableFuture<LogPage> readPage(NodeStatus node, LogPage.Query query) {
-        return refusal();
+        return CompletableFuture.failedFuture(new RefusedException(NOT_CONNECTED));
     }
 
     @Override

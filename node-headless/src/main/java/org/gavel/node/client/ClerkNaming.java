@@ -13,7 +13,7 @@ public final class ClerkNaming {
     private ClerkNaming() {}
 
     /** Records what follows from a name that the sale has accepted, and returns the sentences for the clerk. */
-    public static CompletableFuture<List<String>> settle(AuctionHouse house, String saleId, SaleWord naming) {
+    public static CompletableFuture<List<String>> settle(LedgerApi house, String saleId, SaleWord naming) {
         return house.ledger()
                 .thenApply(ledger -> PaddleNaming.of(ledger, saleId, naming.paddle(), naming.text()))
                 .thenCompose(it -> it.changes().isEmpty()

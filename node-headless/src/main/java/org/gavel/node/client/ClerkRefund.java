@@ -14,7 +14,7 @@ public final class ClerkRefund {
     private ClerkRefund() {}
 
     /** Returns a sentence for each refund that is due to the guest whose purchase was undone. */
-    public static CompletableFuture<List<String>> after(AuctionHouse house, Undone undone, AmountNotation notation) {
+    public static CompletableFuture<List<String>> after(LedgerApi house, Undone undone, AmountNotation notation) {
         return undone == null || undone.kind() != Undone.Kind.PURCHASE
                 ? CompletableFuture.completedFuture(List.of())
                 : house.ledger().thenApply(ledger -> refunds(ledger, undone.paddle(), notation));

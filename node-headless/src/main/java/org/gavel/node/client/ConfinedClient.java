@@ -20,7 +20,6 @@ import org.gavel.protocol.identity.Uid;
 public class ConfinedClient implements AuctionHouse {
     private final Executor owner;
     private final AuctionClient client;
-    private final CallTable calls;
     private final String rejectionMessage;
     /** Holds the unanswered calls. Only the client's thread uses it. */
     private final Set<CompletableFuture<?>> inFlight = new LinkedHashSet<>();
@@ -35,7 +34,6 @@ public class ConfinedClient implements AuctionHouse {
         this.owner = owner;
         this.client = client;
         this.rejectionMessage = rejectionMessage;
-        calls = ClientCalls.of(client);
     }
 
     @Override
@@ -57,7 +55,7 @@ public class ConfinedClient implements AuctionHouse {
 
     @Override
     public final <T> CompletableFuture<T> call(HouseCall<T> call) {
-        return withClient(own -> calls.answer(call));
+        return withClient(call::sendWith);
     }
 
     @Override

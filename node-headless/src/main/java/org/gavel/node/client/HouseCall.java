@@ -3,12 +3,15 @@ package org.gavel.node.client;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.gavel.node.client.web.NewTokens;
 import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.RemovalPreview;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.history.LateBid;
+import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
@@ -44,98 +47,327 @@ import org.gavel.protocol.web.WebGuest;
 
 /**
  * A request to the auction house, with its arguments. Each method of {@link AuctionHouse} makes such calls, and
- * documents them. {@link ClientCalls} carries them out.
+ * documents them.
  *
  * @param <T> the type of the answer
  */
 public sealed interface HouseCall<T> {
-    record Start(StartRequest request) implements HouseCall<StartResult> {}
+    /** Carries out this call. It must run on the client's thread. */
+    CompletableFuture<T> sendWith(AuctionClient client);
 
-    record StartSale(SaleRequest request) implements HouseCall<StartResult> {}
+    record Start(StartRequest request) implements HouseCall<StartResult> {
+        @Override
+        public CompletableFuture<StartResult> sendWith(AuctionClient client) {
+            return client.start(request);
+        }
+    }
 
-    record Join(String auctionId, AuctionListener listener) implements HouseCall<JoinResult> {}
+    record StartSale(SaleRequest request) implements HouseCall<StartResult> {
+        @Override
+        public CompletableFuture<StartResult> sendWith(AuctionClient client) {
+            return client.startSale(request);
+        }
+    }
 
-    record Watch(String auctionId, AuctionListener listener) implements HouseCall<Void> {}
+    record Join(String auctionId, AuctionListener listener) implements HouseCall<JoinResult> {
+        @Override
+        public CompletableFuture<JoinResult> sendWith(AuctionClient client) {
+            return client.join(auctionId, listener);
+        }
+    }
 
-    record Leave(String auctionId) implements HouseCall<LeaveResult> {}
+    record Watch(String auctionId, AuctionListener listener) implements HouseCall<Void> {
+        @Override
+        public CompletableFuture<Void> sendWith(AuctionClient client) {
+            client.watch(auctionId, listener);
+            return CompletableFuture.completedFuture(null);
+        }
+    }
 
-    record ReadQuote(String auctionId) implements HouseCall<Quote> {}
+    record Leave(String auctionId) implements HouseCall<LeaveResult> {
+        @Override
+        public CompletableFuture<LeaveResult> sendWith(AuctionClient client) {
+            return client.leave(auctionId);
+        }
+    }
 
-    record ReadSale(String saleId) implements HouseCall<SaleInfo> {}
+    record ReadQuote(String auctionId) implements HouseCall<Quote> {
+        @Override
+        public CompletableFuture<Quote> sendWith(AuctionClient client) {
+            return client.quote(auctionId);
+        }
+    }
 
-    record Bid(String auctionId, long amountCents, String note) implements HouseCall<BidResult> {}
+    record ReadSale(String saleId) implements HouseCall<SaleInfo> {
+        @Override
+        public CompletableFuture<SaleInfo> sendWith(AuctionClient client) {
+            return client.sale(saleId);
+        }
+    }
 
-    record Say(String saleId, SaleWord word) implements HouseCall<BidResult> {}
+    record Bid(String auctionId, long amountCents, String note) implements HouseCall<BidResult> {
+        @Override
+        public CompletableFuture<BidResult> sendWith(AuctionClient client) {
+            return client.bid(auctionId, amountCents, note);
+        }
+    }
 
-    record ReadHistory(HistoryQuery query) implements HouseCall<HistoryPage> {}
+    record Say(String saleId, SaleWord word) implements HouseCall<BidResult> {
+        @Override
+        public CompletableFuture<BidResult> sendWith(AuctionClient client) {
+            return client.say(saleId, word);
+        }
+    }
 
-    record PreviewRemoval(String saleId, int paddle) implements HouseCall<RemovalPreview> {}
+    record ReadHistory(HistoryQuery query) implements HouseCall<HistoryPage> {
+        @Override
+        public CompletableFuture<HistoryPage> sendWith(AuctionClient client) {
+            return client.histories().page(query);
+        }
+    }
 
-    record PreviewUndo(String saleId, String lot, int paddle) implements HouseCall<RemovalPreview> {}
+    record PreviewRemoval(String saleId, int paddle) implements HouseCall<RemovalPreview> {
+        @Override
+        public CompletableFuture<RemovalPreview> sendWith(AuctionClient client) {
+            return client.histories().previewRemoval(saleId, paddle);
+        }
+    }
 
-    record ReportLate(LateBid bid) implements HouseCall<Void> {}
+    record PreviewUndo(String saleId, String lot, int paddle) implements HouseCall<RemovalPreview> {
+        @Override
+        public CompletableFuture<RemovalPreview> sendWith(AuctionClient client) {
+            return client.histories().previewUndo(saleId, lot, paddle);
+        }
+    }
 
-    record ListItems(ItemQuery query) implements HouseCall<AuctionList> {}
+    record ReportLate(LateBid bid) implements HouseCall<Void> {
+        @Override
+        public CompletableFuture<Void> sendWith(AuctionClient client) {
+            return client.histories().reportLate(bid);
+        }
+    }
 
-    record AddItem(NewItem item) implements HouseCall<ItemInfo> {}
+    record ListItems(ItemQuery query) implements HouseCall<AuctionList> {
+        @Override
+        public CompletableFuture<AuctionList> sendWith(AuctionClient client) {
+            return client.items().list(query);
+        }
+    }
 
-    record EditItem(String itemId, ItemEdit edit) implements HouseCall<Void> {}
+    record AddItem(NewItem item) implements HouseCall<ItemInfo> {
+        @Override
+        public CompletableFuture<ItemInfo> sendWith(AuctionClient client) {
+            return client.items().add(item);
+        }
+    }
 
-    record RemoveItem(String itemId) implements HouseCall<Void> {}
+    record EditItem(String itemId, ItemEdit edit) implements HouseCall<Void> {
+        @Override
+        public CompletableFuture<Void> sendWith(AuctionClient client) {
+            return client.items().edit(itemId, edit);
+        }
+    }
 
-    record ImportItems(List<Item> items) implements HouseCall<ImportResult> {}
+    record RemoveItem(String itemId) implements HouseCall<Void> {
+        @Override
+        public CompletableFuture<Void> sendWith(AuctionClient client) {
+            return client.items().remove(itemId);
+        }
+    }
 
-    record ReadTitle() implements HouseCall<String> {}
+    record ImportItems(List<Item> items) implements HouseCall<ImportResult> {
+        @Override
+        public CompletableFuture<ImportResult> sendWith(AuctionClient client) {
+            return client.items().importAll(items);
+        }
+    }
 
-    record ReadLedger() implements HouseCall<Ledger> {}
+    record ReadTitle() implements HouseCall<String> {
+        @Override
+        public CompletableFuture<String> sendWith(AuctionClient client) {
+            return client.title();
+        }
+    }
 
-    record RecordChanges(List<Change> changes, String reason) implements HouseCall<Ledger> {}
+    record ReadLedger() implements HouseCall<Ledger> {
+        @Override
+        public CompletableFuture<Ledger> sendWith(AuctionClient client) {
+            return client.ledger();
+        }
+    }
 
-    record EraseNames() implements HouseCall<Erasure> {}
+    record RecordChanges(List<Change> changes, String reason) implements HouseCall<Ledger> {
+        @Override
+        public CompletableFuture<Ledger> sendWith(AuctionClient client) {
+            return client.recordAll(changes, reason);
+        }
+    }
 
-    record ReadDirectory() implements HouseCall<WebDirectory> {}
+    record EraseNames() implements HouseCall<Erasure> {
+        @Override
+        public CompletableFuture<Erasure> sendWith(AuctionClient client) {
+            return client.eraseNames();
+        }
+    }
 
-    record ReadCurrentDirectory() implements HouseCall<WebDirectory> {}
+    record ReadDirectory() implements HouseCall<WebDirectory> {
+        @Override
+        public CompletableFuture<WebDirectory> sendWith(AuctionClient client) {
+            return client.web().directory();
+        }
+    }
 
-    record CheckIn(String name, String token, GuestContact contact) implements HouseCall<WebGuest> {}
+    record ReadCurrentDirectory() implements HouseCall<WebDirectory> {
+        @Override
+        public CompletableFuture<WebDirectory> sendWith(AuctionClient client) {
+            return client.web().currentDirectory();
+        }
+    }
 
-    record ReadContacts() implements HouseCall<GuestContacts> {}
+    record CheckIn(String name, String token, GuestContact contact) implements HouseCall<WebGuest> {
+        @Override
+        public CompletableFuture<WebGuest> sendWith(AuctionClient client) {
+            return client.web().checkIn(name, token, contact);
+        }
+    }
 
-    record SetContacts(Map<Integer, GuestContact> byPaddle) implements HouseCall<Void> {}
+    record ReadContacts() implements HouseCall<GuestContacts> {
+        @Override
+        public CompletableFuture<GuestContacts> sendWith(AuctionClient client) {
+            return client.web().contacts();
+        }
+    }
 
-    record IssueShortCode(int paddle, boolean renew) implements HouseCall<ShortCode> {}
+    record SetContacts(Map<Integer, GuestContact> byPaddle) implements HouseCall<Void> {
+        @Override
+        public CompletableFuture<Void> sendWith(AuctionClient client) {
+            return client.web().setContacts(byPaddle);
+        }
+    }
 
-    record SignInWithCode(int paddle, ShortCode code, String token) implements HouseCall<Optional<WebGuest>> {}
+    record IssueShortCode(int paddle, boolean renew) implements HouseCall<ShortCode> {
+        @Override
+        public CompletableFuture<ShortCode> sendWith(AuctionClient client) {
+            return client.web().shortCode(paddle, renew, new NewTokens());
+        }
+    }
 
-    record AddTokens(List<Integer> paddles) implements HouseCall<List<SignIn>> {}
+    record SignInWithCode(int paddle, ShortCode code, String token) implements HouseCall<Optional<WebGuest>> {
+        @Override
+        public CompletableFuture<Optional<WebGuest>> sendWith(AuctionClient client) {
+            return client.web().signIn(paddle, code, token);
+        }
+    }
 
-    record Block(int paddle, boolean blocked) implements HouseCall<Void> {}
+    record AddTokens(List<Integer> paddles) implements HouseCall<List<SignIn>> {
+        @Override
+        public CompletableFuture<List<SignIn>> sendWith(AuctionClient client) {
+            return client.web().addTokens(paddles, new NewTokens());
+        }
+    }
 
-    record SignOut(int paddle) implements HouseCall<Void> {}
+    record Block(int paddle, boolean blocked) implements HouseCall<Void> {
+        @Override
+        public CompletableFuture<Void> sendWith(AuctionClient client) {
+            return client.web().block(paddle, blocked);
+        }
+    }
 
-    record AnnounceWebAddress(Uid node, String url) implements HouseCall<Void> {}
+    record SignOut(int paddle) implements HouseCall<Void> {
+        @Override
+        public CompletableFuture<Void> sendWith(AuctionClient client) {
+            return client.web().signOut(paddle);
+        }
+    }
 
-    record SetPictures(String saleOrItemId, Map<String, String> idsByLot) implements HouseCall<Void> {}
+    record AnnounceWebAddress(Uid node, String url) implements HouseCall<Void> {
+        @Override
+        public CompletableFuture<Void> sendWith(AuctionClient client) {
+            return client.web().announce(node, url);
+        }
+    }
 
-    record ChangeEvent(EventChange change) implements HouseCall<Void> {}
+    record SetPictures(String saleOrItemId, Map<String, String> idsByLot) implements HouseCall<Void> {
+        @Override
+        public CompletableFuture<Void> sendWith(AuctionClient client) {
+            return client.web().setPictures(saleOrItemId, idsByLot);
+        }
+    }
 
-    record ReadStatus() implements HouseCall<ClusterStatus> {}
+    record ChangeEvent(EventChange change) implements HouseCall<Void> {
+        @Override
+        public CompletableFuture<Void> sendWith(AuctionClient client) {
+            return client.web().changeEvent(change);
+        }
+    }
 
-    record InjectFault(String node, String fault, long forMs) implements HouseCall<NodeInfo> {}
+    record ReadStatus() implements HouseCall<ClusterStatus> {
+        @Override
+        public CompletableFuture<ClusterStatus> sendWith(AuctionClient client) {
+            return client.status();
+        }
+    }
 
-    record Forget(String node) implements HouseCall<NodeInfo> {}
+    record InjectFault(String node, String fault, long forMs) implements HouseCall<NodeInfo> {
+        @Override
+        public CompletableFuture<NodeInfo> sendWith(AuctionClient client) {
+            return client.fault(node, fault, forMs);
+        }
+    }
 
-    record Release(String itemId) implements HouseCall<Void> {}
+    record Forget(String node) implements HouseCall<NodeInfo> {
+        @Override
+        public CompletableFuture<NodeInfo> sendWith(AuctionClient client) {
+            return client.forget(node);
+        }
+    }
 
-    record MoveName(String name) implements HouseCall<Void> {}
+    record Release(String itemId) implements HouseCall<Void> {
+        @Override
+        public CompletableFuture<Void> sendWith(AuctionClient client) {
+            return client.release(itemId);
+        }
+    }
 
-    record FindSurvivors() implements HouseCall<List<SurvivingReplica>> {}
+    record MoveName(String name) implements HouseCall<Void> {
+        @Override
+        public CompletableFuture<Void> sendWith(AuctionClient client) {
+            return client.moveName(name);
+        }
+    }
 
-    record Recover(SurvivingReplica replica) implements HouseCall<Void> {}
+    record FindSurvivors() implements HouseCall<List<SurvivingReplica>> {
+        @Override
+        public CompletableFuture<List<SurvivingReplica>> sendWith(AuctionClient client) {
+            return client.survivingReplicas();
+        }
+    }
 
-    record TakeCensus() implements HouseCall<Census> {}
+    record Recover(SurvivingReplica replica) implements HouseCall<Void> {
+        @Override
+        public CompletableFuture<Void> sendWith(AuctionClient client) {
+            return client.recover(replica);
+        }
+    }
 
-    record ContinueEvent(Continuation.Request request) implements HouseCall<Continuation> {}
+    record TakeCensus() implements HouseCall<Census> {
+        @Override
+        public CompletableFuture<Census> sendWith(AuctionClient client) {
+            return client.census();
+        }
+    }
 
-    record ReadSnapshot() implements HouseCall<EventSnapshot> {}
+    record ContinueEvent(Continuation.Request request) implements HouseCall<Continuation> {
+        @Override
+        public CompletableFuture<Continuation> sendWith(AuctionClient client) {
+            return client.continueEvent(request);
+        }
+    }
+
+    record ReadSnapshot() implements HouseCall<EventSnapshot> {
+        @Override
+        public CompletableFuture<EventSnapshot> sendWith(AuctionClient client) {
+            return client.eventSnapshot();
+        }
+    }
 }

@@ -10,7 +10,7 @@ public final class PrintedAddress {
     private PrintedAddress() {}
 
     /** Records the address. It never fails, because the pages are saved whether or not the event can be changed. */
-    public static CompletableFuture<Void> record(AuctionHouse house, WebLinks links) {
+    public static CompletableFuture<Void> record(GuestApi house, WebLinks links) {
         return house.webDirectory()
                 .thenCompose(directory -> !directory.event().isEvent()
                                 || directory.event().get(EventField.PRINTED_URL).equals(links.url())

@@ -17,7 +17,7 @@ public final class SalePaddle {
      *
      * @param eventPaddle the guest's paddle in the web directory
      */
-    public static CompletableFuture<Optional<Integer>> find(AuctionHouse house, SaleInfo sale, int eventPaddle) {
+    public static CompletableFuture<Optional<Integer>> find(GuestApi house, SaleInfo sale, int eventPaddle) {
         return house.currentWebDirectory()
                 .thenApply(directory -> directory.guest(eventPaddle).flatMap(guest -> of(sale, guest.uid())));
     }

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.model.items.SampleItems;
-import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ItemApi;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.ItemEdit;
 import org.gavel.protocol.client.ItemInfo;
@@ -157,7 +157,7 @@ final class ItemEditorModel {
      * Sends the valid input and returns the item with its ID. An edit names only the fields that were changed, so that
      * it does not undo what somebody else has changed in the others.
      */
-    CompletableFuture<ItemInfo> save(AuctionHouse house) {
+    CompletableFuture<ItemInfo> save(ItemApi house) {
         saving = true;
         refusal = "";
         String description = text(Field.DESCRIPTION).replace('\t', ' ');

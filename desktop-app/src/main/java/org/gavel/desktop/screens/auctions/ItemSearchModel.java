@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.model.items.SampleItems;
-import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.ItemApi;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.ItemQuery;
@@ -29,7 +29,7 @@ final class ItemSearchModel {
     /** The page is read again this often, because other users and programs change the catalogue too. */
     static final long REFRESH_MS = 2_000;
 
-    private final Supplier<AuctionHouse> house;
+    private final Supplier<ItemApi> house;
     private final Executor ui;
     private final LongSupplier clockMs;
     private Runnable onChange = () -> {};
@@ -67,7 +67,7 @@ final class ItemSearchModel {
      * @param ui runs the callbacks of answers on the thread that uses this model
      * @param clockMs the user's own time, which passes even while a simulation is paused
      */
-    ItemSearchModel(Supplier<AuctionHouse> house, Executor ui, LongSupplier clockMs) {
+    ItemSearchModel(Supplier<ItemApi> house, Executor ui, LongSupplier clockMs) {
         this.house = house;
         this.ui = ui;
         this.clockMs = clockMs;

@@ -3,7 +3,7 @@ package org.gavel.desktop.screens.checkout;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
-import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.GuestApi;
 import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.web.WebDirectory;
@@ -13,7 +13,7 @@ final class GuestContactsModel {
     /** The pause after a reading, so that a crowd at the check-in or a failing cluster causes no flood of them. */
     private static final long PAUSE_MS = 1_000;
 
-    private final Supplier<AuctionHouse> house;
+    private final Supplier<GuestApi> house;
     private final Executor ui;
     private final Runnable onChange;
     private GuestContacts contacts = GuestContacts.NONE;
@@ -24,7 +24,7 @@ final class GuestContactsModel {
     private long dueMs;
 
     /** @param onChange called on {@code ui} when the contact details have changed */
-    GuestContactsModel(Supplier<AuctionHouse> house, Executor ui, Runnable onChange) {
+    GuestContactsModel(Supplier<GuestApi> house, Executor ui, Runnable onChange) {
         this.house = house;
         this.ui = ui;
         this.onChange = onChange;

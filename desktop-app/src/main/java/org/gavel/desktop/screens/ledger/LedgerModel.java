@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.LedgerApi;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Change;
@@ -23,7 +23,7 @@ public final class LedgerModel {
 
     private static final Gap UNREAD = Gap.ofAll("The ledger cannot be read, so what was entered last may be missing.");
 
-    private final Supplier<AuctionHouse> house;
+    private final Supplier<LedgerApi> house;
     private final Executor ui;
     private final Runnable onChange;
     private Ledger ledger = Ledger.EMPTY;
@@ -40,7 +40,7 @@ public final class LedgerModel {
     private int generation;
 
     /** @param onChange called on {@code ui} when the ledger, the trouble or the format of amounts has changed */
-    public LedgerModel(Supplier<AuctionHouse> house, Executor ui, Runnable onChange) {
+    public LedgerModel(Supplier<LedgerApi> house, Executor ui, Runnable onChange) {
         this.house = house;
         this.ui = ui;
         this.onChange = onChange;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.gavel.node.cli.command.ClientCommand;
-import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.GuestApi;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.protocol.web.WebAddress;
 import org.gavel.protocol.web.WebDirectory;
@@ -24,7 +24,7 @@ record WebNodes(List<WebAddress> addresses, List<String> living) {
     private static final long DIRECTORY_MS_MAX = 1_000;
 
     /** Looks the nodes up. There are none if the cluster does not name them in time. */
-    static WebNodes of(AuctionHouse house) {
+    static WebNodes of(GuestApi house) {
         WebDirectory directory = ClientCommand.await(house.webDirectory()
                 .exceptionally(failure -> WebDirectory.EMPTY)
                 .completeOnTimeout(WebDirectory.EMPTY, DIRECTORY_MS_MAX, TimeUnit.MILLISECONDS));

@@ -3,7 +3,7 @@ package org.gavel.node.cli.command;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.cli.output.Lines;
-import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.OperationsApi;
 import org.gavel.protocol.client.status.MachineRisk;
 
 /** Tells a seller what the loss of one machine would stop, in the words of {@code status}. */
@@ -14,7 +14,7 @@ public final class MachineWarning {
     private MachineWarning() {}
 
     /** Prints the warning on standard error, if there is one. */
-    public static void print(AuctionHouse house, Lines lines) {
+    public static void print(OperationsApi house, Lines lines) {
         ClientCommand.await(house.status()
                         .thenApply(status -> MachineRisk.sentences(status.machineRisks()))
                         .exceptionally(failure -> List.of())

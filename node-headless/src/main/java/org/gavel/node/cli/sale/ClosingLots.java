@@ -3,7 +3,7 @@ package org.gavel.node.cli.sale;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gavel.node.cli.command.ClientCommand;
-import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.BiddingApi;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
@@ -21,7 +21,7 @@ final class ClosingLots {
     private ClosingLots() {}
 
     /** Repeats a rejected command while the lots that it waits for are closing. A rejection changes nothing. */
-    static BidResult say(AuctionHouse house, SaleInfo sale, SaleWord command) {
+    static BidResult say(BiddingApi house, SaleInfo sale, SaleWord command) {
         int attemptsLeft = sale.lots().size() + SPARE_ATTEMPTS;
         SaleInfo before = sale;
         while (true) {
