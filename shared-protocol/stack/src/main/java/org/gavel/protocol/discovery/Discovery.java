@@ -112,20 +112,18 @@ public final class Discovery {
     /** Answers a node that searches for a ring. */
     public void onHello(Message.Hello hello) {
         NodeRef node = hello.node();
-        if (node.uid().equals(self.uid())) {
-            // Of two processes with one ID, the older stays (protocol.md section 1).
-            if (node.incarnation() > self.incarnation()) {
-                send(node, Message.Refused.uidTaken(self));
+        switch (HelloRule.apply(hello, self, listener.isMember(), listener.boundTo() != 0)) {
+            case NAME_MANAGER -> send(node, new Message.HelloReply(self, listener.view(), listener.manager()));
+            case REMEMBER -> {
+                // Where broadcasts are blocked, the sender would not hear of this node, and each would bootstrap a ring.
+                if (addSearcher(hello)) {
+                    send(node, hello(lastView));
+                }
             }
-        } else if (listener.isMember()) {
-            send(node, new Message.HelloReply(self, listener.view(), listener.manager()));
-        } else if (hello.boundTo() != 0) {
-            if (listener.boundTo() == 0) {
-                listener.onBoundNodeFound(node);
-            }
-        } else if (listener.boundTo() != 0 || addSearcher(hello)) {
-            // Where broadcasts are blocked, the sender would not hear of this node, and each would bootstrap a ring.
-            send(node, hello(lastView));
+            case AWAIT_ITS_RING -> listener.onBoundNodeFound(node);
+            case OFFER_OWN_RING -> send(node, hello(lastView));
+            case REFUSE -> send(node, Message.Refused.uidTaken(self));
+            case IGNORE -> {}
         }
     }
 

@@ -75,9 +75,10 @@ final class MessageStream {
 
     /** Ignores a duplicate. It also ignores a message for which there is no room, which its sender then repeats. */
     void offer(Message.Multicast message) {
-        if (message.sequence() > received
+        OrderRule rule = OrderRule.apply(message.sequence(), received + 1);
+        if (rule != OrderRule.DISCARD
                 && unstable.size() < FifoMulticast.UNSTABLE_MAX
-                && (heldBack.size() < FifoMulticast.HELD_BACK_MAX || message.sequence() == received + 1)) {
+                && (heldBack.size() < FifoMulticast.HELD_BACK_MAX || rule == OrderRule.DELIVER)) {
             heldBack.put(message.sequence(), message);
         }
     }

@@ -58,7 +58,7 @@ public final class OrderedReceiver {
         if (next == 0) {
             return;
         }
-        if (delivered.firstIndex() > next) {
+        if (OrderRule.apply(delivered.firstIndex(), next) == OrderRule.WAIT) {
             if (!asked) {
                 asked = true;
                 sink.needFrom(next);
@@ -72,7 +72,7 @@ public final class OrderedReceiver {
             in.position(entryAt + entryLength);
             byte[] outcome = new byte[length(in)];
             in.get(outcome);
-            if (delivered.firstIndex() + i == next) {
+            if (OrderRule.apply(delivered.firstIndex() + i, next) == OrderRule.DELIVER) {
                 hand(LogEntry.read(delivered.bytes(), entryAt, entryAt + entryLength), outcome);
             }
         }
