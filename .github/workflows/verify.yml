@@ -28,4 +28,4 @@ jobs:
         if: failure()
         with:
           name: test-reports-${{ matrix.os }}
-          path: "*/target/*-reports"
+          path: "**/target/*-reports"

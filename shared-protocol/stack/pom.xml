@@ -21,4 +21,34 @@
       <properties><skipTests>true</skipTests></properties>
     </profile>
   </profiles>
+
+  <build>
+    <!-- The README's example runs with "target/*" as its class path, so no jar there may have a version in its name. -->
+    <finalName>protocol-stack</finalName>
+    <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution><id>library-notices</id><phase>none</phase></execution>
+          <execution><id>standard-licences</id><phase>none</phase></execution>
+          <execution>
+            <id>example-libraries</id>
+            <phase>package</phase>
+            <goals><goal>copy-dependencies</goal></goals>
+            <configuration>
+              <includeArtifactIds>gson</includeArtifactIds>
+              <stripVersion>true</stripVersion>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <executions>
+          <execution><goals><goal>integration-test</goal><goal>verify</goal></goals></execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

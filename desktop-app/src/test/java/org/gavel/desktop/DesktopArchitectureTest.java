@@ -36,9 +36,12 @@ import org.junit.jupiter.api.Test;
 class DesktopArchitectureTest {
     /** Every package, from the bottom up. A package may import only those before it. The last is the root package. */
     private static final List<String> LAYERS = List.of(
-        "feed.steps", "feed", "model.election", "model", "model.preferences", "model.replay", "model.event",
+        "feed.steps", "feed", "model.election", "model.banner", "model.log", "model", "model.items", "model.faults", "model.check", "model.phones",
+        "model.preferences", "model.replay", "model.event",
         "ui", "ui.glossary", "export",
-        "screens.bidform", "screens.ledger", "screens.phones", "screens.hosting", "screens.overview", "screens.sale", "screens.auctions", "screens.checkout",
+        "screens.bidform", "screens.ledger", "screens.phones", "screens.hosting", "screens.overview", "screens.sale",
+        "screens.sale.clerk", "screens.sale.history", "screens.sale.lists", "screens.sale.lots", "screens.sale.projector", "screens.sale.results", "screens.sale.page",
+        "screens.auctions", "screens.checkout",
         "screens.ring", "screens.election",
         "screens.power", "screens.steps", "screens.cluster", "screens.timeline", "screens.charts",
         "screens.settings", "screens.start", "screens.learn.lesson", "screens.learn",
@@ -54,19 +57,18 @@ class DesktopArchitectureTest {
         Map.entry("cli.output", List.of("feed")),
         Map.entry("cli.command", List.of("feed")),
         Map.entry("verification.linearizability", List.of("feed")),
-        Map.entry("event", List.of("model.event", "screens.hosting", "screens.overview", "screens.sale", "screens.start", "launch")),
-        Map.entry("catalogue", List.of("model")),
-        Map.entry("catalogue.lots..", List.of("screens.sale", "screens.checkout")),
-        Map.entry("catalogue.merge", List.of("screens.sale")),
-        Map.entry("catalogue.pictures", List.of("screens.sale", "screens.bidform", "screens.overview")),
+        Map.entry("event", List.of("model.event", "screens.hosting", "screens.overview", "screens.sale..", "screens.start", "launch")),
+        Map.entry("catalogue", List.of("model.items")),
+        Map.entry("catalogue.lots..", List.of("screens.sale..", "screens.checkout")),
+        Map.entry("catalogue.merge", List.of("screens.sale..")),
+        Map.entry("catalogue.pictures", List.of("screens.sale..", "screens.bidform", "screens.overview")),
         Map.entry("catalogue.results", List.of("screens.ledger")),
         Map.entry("runtime.launcher", List.of("", "feed", "launch", "shell", "screens.cluster")),
         Map.entry("runtime.supervisor", List.of("feed", "shell", "screens.cluster")),
-        Map.entry("text.language", List.of("screens.sale", "screens.ledger")),
-        Map.entry("tools.recording", List.of("model", "model.replay")),
+        Map.entry("text.language", List.of("screens.sale..", "screens.ledger")),
+        Map.entry("tools.recording", List.of("model.check", "model.faults", "model.replay")),
         Map.entry("verification.simulation", List.of("feed..", "screens.learn..")),
         Map.entry("server", List.of("screens.learn.lesson")),
-        Map.entry("server.replication", List.of("screens.learn.lesson")),
         Map.entry("verification.mutation", List.of("screens.learn")));
 
     private static final JavaClasses WINDOW = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("org.gavel.desktop");

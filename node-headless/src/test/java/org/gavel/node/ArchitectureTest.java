@@ -15,12 +15,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -36,9 +32,9 @@ class ArchitectureTest {
     private static final String PROTOCOL = "org.gavel.protocol.";
     /** Lower ones know nothing of those behind them. */
     private static final List<String> ROOMS = List.of("text", "identity", "wire", "seal", "host", "link", "multicast", "discovery", "heartbeat", "ring",
-            "election", "auction", "ledger", "web", "client", "monitor", "explain");
-    private static final String TRACE_EVENT = PROTOCOL + "monitor.TraceEvent";
-    private static final String TRACE_KIND = PROTOCOL + "monitor.TraceKind";
+            "election", "replication", "context", "membership", "api", "money", "notation", "messages", "auction", "ledger", "web", "client", "monitor", "explain");
+    private static final String TRACE_EVENT = PROTOCOL + "trace.TraceEvent";
+    private static final String TRACE_KIND = PROTOCOL + "trace.TraceKind";
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -63,14 +59,6 @@ class ArchitectureTest {
     }
 
     @Test
-    void shouldLetImportsRunOneWayBetweenModules() {
-        noClasses().that().resideInAPackage("org.gavel.protocol..").should().dependOnClassesThat()
-                .resideInAnyPackage("org.gavel.node..", "org.gavel.desktop..").check(CLASSES);
-        noClasses().that().resideInAPackage("org.gavel.node..").should().dependOnClassesThat().resideInAPackage("org.gavel.desktop..")
-                .check(CLASSES);
-    }
-
-    @Test
     void shouldLetImportsRunUpwardsBetweenProtocols() {
         for (int i = 0; i < ROOMS.size(); i++) {
             String[] above = ROOMS.subList(i + 1, ROOMS.size()).stream().map(room -> PROTOCOL + room + "..").toArray(String[]::new);
@@ -86,14 +74,17 @@ class ArchitectureTest {
     void shouldLetTraceEventKnowNothingButIdentityAndItsValues() {
         noClasses().that().haveFullyQualifiedName(TRACE_EVENT).should()
                 .dependOnClassesThat(resideInAnyPackage("org.gavel..").and(DescribedPredicate.not(resideInAnyPackage(PROTOCOL + "identity")))
-                        .and(DescribedPredicate.not(describe("its values", c -> c.getName().matches(PROTOCOL + "wire.(Finding|FailureCause|ElectionRecord.*|Succession)"))))
+                        .and(DescribedPredicate.not(describe("its values", c -> c.getName().matches(PROTOCOL + "wire.(Finding|FailureCause|Worded|ElectionRecord.*|Succession)"))))
                         .and(DescribedPredicate.not(describe("itself", c -> c.getName().startsWith(TRACE_EVENT) || c.getName().equals(TRACE_KIND)))))
-                .because("it and its kind are the only classes of monitor that lower layers use").check(CLASSES);
+                .because("it and its kind are the only classes of trace that lower layers use").check(CLASSES);
     }
 
     @Test
     void shouldHaveNoCyclesBetweenProtocols() {
         slices().matching("org.gavel.protocol.client.(*)").should().beFreeOfCycles().check(CLASSES);
+        slices().matching("org.gavel.protocol.auction.(*)").should().beFreeOfCycles().check(CLASSES);
+        noClasses().that().resideInAPackage(PROTOCOL + "auction").should().dependOnClassesThat(resideInAnyPackage(PROTOCOL + "auction.*")
+                .and(DescribedPredicate.not(resideInAnyPackage(PROTOCOL + "auction.codec")))).check(CLASSES);
         slices().matching("org.gavel.protocol.(*)..").should().beFreeOfCycles()
                 .ignoreDependency(DescribedPredicate.alwaysTrue(), named("TraceEvent", Set.of(TRACE_EVENT, TRACE_KIND))).check(CLASSES);
     }
@@ -101,8 +92,8 @@ class ArchitectureTest {
     /** The sources are read, because the compiler inlines constants and so hides an import that serves only one. */
     @Test
     void shouldKeepTheClientsPartsFromKnowingTheClassesThatAssembleThem() throws IOException {
-        Pattern entryPoint = Pattern.compile("import (static )?org\\.gavel\\.protocol\\.client\\.(AuctionClient|AuctionRelay|ItemCalls|WebCalls)\\b");
-        try (Stream<Path> files = Files.walk(sourceRoots().get(0).resolve("org/gavel/protocol/client"))) {
+        Pattern entryPoint = Pattern.compile("import (static )?org\\.gavel\\.protocol\\.client\\.AuctionClient\\b");
+        try (Stream<Path> files = Files.walk(sourceRoots().get(1).resolve("org/gavel/protocol/client"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 assertThat(Files.readAllLines(file)).as("%s", file).noneMatch(entryPoint.asPredicate());
             }
@@ -121,32 +112,13 @@ class ArchitectureTest {
     /** The consensus core is the same for labs and hosted events, and must not be able to tell them apart. */
     @Test
     void shouldKeepEventsOutOfReplication() throws IOException {
-        noClasses().that().resideInAPackage("..server.replication..").should().dependOnClassesThat(
-            resideInAnyPackage("org.gavel.node..", PROTOCOL + "web..", PROTOCOL + "client..").and(DescribedPredicate.not(resideInAnyPackage("..server.replication..")))).check(CLASSES);
         Pattern policy = Pattern.compile("(?i)\\b(an|hosted|the) events?\\b(?!.loop)|\\blabs?\\b|fixedVoters|MembershipPolicy");
-        try (Stream<Path> files = Files.list(sourceRoots().get(1).resolve("org/gavel/node/server/replication"))) {
+        try (Stream<Path> files = Files.list(sourceRoots().get(0).resolve("org/gavel/protocol/replication"))) {
             for (Path file : files.toList()) {
                 assertThat(Files.readAllLines(file)).as("%s", file).noneMatch(policy.asPredicate());
             }
         }
         assertThat(sourcesWith(".fixedVoters()")).as("NodeSettings alone chooses the policy").isEmpty();
-    }
-
-    /** A student who reads how a ring forms and elects meets no bid, bill or guest, however many imports they follow. */
-    @Test
-    void shouldKeepMoneyOutOfTheRing() {
-        Pattern ring = Pattern.compile(".*\\.(membership|discovery|link|heartbeat|election|multicast|replication)(\\..*)?");
-        Pattern money = Pattern.compile(".*\\.(auction|ledger|web)(\\..*)?");
-        Map<JavaClass, String> paths = new HashMap<>();
-        CLASSES.stream().filter(c -> ring.matcher(c.getPackageName()).matches()).forEach(c -> paths.put(c, c.getName()));
-        assertThat(paths.values()).contains(PROTOCOL + "discovery.Discovery", "org.gavel.protocol.membership.RingNode");
-        for (Deque<JavaClass> toVisit = new ArrayDeque<>(paths.keySet()); !toVisit.isEmpty();) {
-            JavaClass from = toVisit.remove();
-            assertThat(from.getPackageName()).as(paths.get(from)).doesNotMatch(money);
-            from.getDirectDependenciesFromSelf().stream().map(dependency -> dependency.getTargetClass().getBaseComponentType())
-                .filter(to -> to.getName().startsWith("org.gavel.") && paths.putIfAbsent(to, paths.get(from) + " -> " + to.getSimpleName()) == null)
-                .forEach(toVisit::add);
-        }
     }
 
     @Test

@@ -115,7 +115,8 @@ public final class Discovery {
         switch (HelloRule.apply(hello, self, listener.isMember(), listener.boundTo() != 0)) {
             case NAME_MANAGER -> send(node, new Message.HelloReply(self, listener.view(), listener.manager()));
             case REMEMBER -> {
-                // Where broadcasts are blocked, the sender would not hear of this node, and each would bootstrap a ring.
+                // Where broadcasts are blocked, the sender would not hear of this node, and each would bootstrap a
+                // ring.
                 if (addSearcher(hello)) {
                     send(node, hello(lastView));
                 }

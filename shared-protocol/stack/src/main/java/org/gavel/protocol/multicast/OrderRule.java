@@ -1,7 +1,9 @@
 package org.gavel.protocol.multicast;
 
 /**
- * What a receiver does with a numbered message. Both multicasts use this rule, and differ in who gives the numbers. In {@link FifoMulticast} each sender numbers its own messages, so only these keep their order. In {@link TotalOrderMulticast} the leader's log numbers those of all senders, so everybody delivers them in one order.
+ * What a receiver does with a numbered message. Both multicasts use this rule, and differ in who gives the numbers. In
+ * {@link FifoMulticast} each sender numbers its own messages, so only these keep their order. In
+ * {@link TotalOrderMulticast} the leader's log numbers those of all senders, so everybody delivers them in one order.
  */
 enum OrderRule {
     /** The message is the next one. */

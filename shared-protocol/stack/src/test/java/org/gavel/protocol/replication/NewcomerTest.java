@@ -73,7 +73,7 @@ class NewcomerTest {
 
     /** A participant may ask a later active for entries from long ago on. */
     @Test
-    void shouldSendANewcomerOfAnAuctionTheWholeLog() {
+    void shouldSendANewcomerOfAStreamingGroupTheWholeLog() {
         TestCluster c = TestCluster.of(20, GroupSettings.ofStreams(4 << 10), 4, 1, 2, 3);
         TestNode leader = c.node(3);
         c.takeOver(leader, 1);

@@ -16,8 +16,8 @@ class ReplicationSimulationTest {
     }
 
     @Test
-    void shouldKeepEveryCommitOfAnAuctionsGroupThroughAnyTrouble() {
-        forSeeds("shouldKeepEveryCommitOfAnAuctionsGroupThroughAnyTrouble", seed -> {
+    void shouldKeepEveryCommitOfAStreamingGroupThroughAnyTrouble() {
+        forSeeds("shouldKeepEveryCommitOfAStreamingGroupThroughAnyTrouble", seed -> {
             ReplicationDriver driver = new ReplicationDriver(seed, 6, new long[] {1, 2, 3}, false);
             driver.trouble(300);
             driver.heal();

@@ -1,5 +1,5 @@
 /**
- * Internal: the replica and the bids behind an {@link org.gavel.protocol.client.AuctionRelay}.
+ * Internal: the replica and the bids behind an {@link org.gavel.protocol.client.relay.AuctionRelay}.
  *
  * <p>A new idempotency key has the outcome of the guest's own command. A known key gives {@code bid-repeated}, for
  * which the web node reads the first answer from its replica, or {@code key-reused} if the request differs. A web node
