@@ -66,7 +66,7 @@ class DesktopArchitectureTest {
         Map.entry("runtime.launcher", List.of("", "feed", "launch", "shell", "screens.cluster")),
         Map.entry("runtime.supervisor", List.of("feed", "shell", "screens.cluster")),
         Map.entry("text.language", List.of("screens.sale..", "screens.ledger")),
-        Map.entry("tools.recording", List.of("model.check", "model.faults", "model.replay")),
+        Map.entry("tools.recording", List.of("model", "model.replay")),
         Map.entry("verification.simulation", List.of("feed..", "screens.learn..")),
         Map.entry("server", List.of("screens.learn.lesson")),
         Map.entry("verification.mutation", List.of("screens.learn")));
@@ -113,7 +113,7 @@ class DesktopArchitectureTest {
             }
         }
         assertThat(names.stream().filter(name -> names.indexOf(name) != names.lastIndexOf(name)).distinct())
-            .containsExactlyInAnyOrder("Bidder.java", "Operation.java", "Outcome.java", "Recorder.java", "Verdicts.java");
+            .containsExactlyInAnyOrder("Bidder.java", "Operation.java", "Recorder.java", "Verdicts.java");
     }
 
     @Test

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.client.status.KeptDownNode;
-import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.wire.InjectedFault;
 

@@ -12,7 +12,7 @@ import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.feed.UnheardNodes;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
-import org.gavel.protocol.monitor.Duty;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.StatusReports;
 import org.gavel.protocol.replication.GroupReport;

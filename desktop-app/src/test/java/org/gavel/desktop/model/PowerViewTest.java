@@ -11,7 +11,7 @@ import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.banner.Banner;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.protocol.client.NodeInfo;
-import org.gavel.protocol.monitor.Duty;
+import org.gavel.protocol.client.status.Duty;
 import org.junit.jupiter.api.Test;
 
 class PowerViewTest {

@@ -29,8 +29,8 @@ import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.client.SurvivingReplica;
 import org.gavel.protocol.client.requests.UnknownId;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.ledger.Ledger;
-import org.gavel.protocol.monitor.Duty;
 
 /** Answers at once what a test put there, and notes what it was asked. */
 public final class FakeAuctionHouse extends WrappedHouse {

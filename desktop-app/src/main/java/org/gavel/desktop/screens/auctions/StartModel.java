@@ -12,8 +12,8 @@ import org.gavel.node.text.Durations;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.money.Money;
-import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.text.PlainText;
 
 /** The start form: what was understood of each field or what is wrong with it, and the request once nothing is. An empty price means the catalogue's. */

@@ -1,7 +1,7 @@
 package org.gavel.node.server.context;
 
 import java.util.List;
-import org.gavel.protocol.monitor.Duty;
+import org.gavel.protocol.client.status.Duty;
 
 /**
  * A summary of a node's state, for the terminal in which it runs.

@@ -7,9 +7,9 @@ import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.money.Money;
-import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.trace.TraceKind;
 
 /** For people: short paragraphs, a line a fact. */

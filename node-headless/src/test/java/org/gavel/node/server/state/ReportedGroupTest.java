@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.Duty;
 import org.junit.jupiter.api.Test;
 
 /** Whom the ring names for an auction once its active has reported whom it counts: never more than one active and three followers. */

@@ -1,11 +1,11 @@
 package org.gavel.protocol.client;
 
 import com.google.gson.annotations.JsonAdapter;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.Duty;
 
 /**
  * A node as {@code status} shows it.

@@ -103,7 +103,13 @@ public final class Watchers {
             return false;
         }
         if (subscriptions.size() >= WATCHERS_MAX && !subscriptions.containsKey(node.peer())) {
-            links.sendUnreliable(node, Links.NODE_GROUP, Message.Refused.tooManyWatchers(WATCHERS_MAX));
+            links.sendUnreliable(
+                    node,
+                    Links.NODE_GROUP,
+                    new Message.Refused(
+                            Message.Refused.TOO_MANY_WATCHERS,
+                            "Some nodes are not shown, because " + WATCHERS_MAX
+                                    + " apps already watch them. They will appear when another app closes. You can still bid."));
             return false;
         }
         Subscription subscription = subscriptions.computeIfAbsent(node.peer(), peer -> new Subscription());

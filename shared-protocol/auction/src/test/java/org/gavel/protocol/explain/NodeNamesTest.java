@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.Duty;
 import org.junit.jupiter.api.Test;
 
 /** Tests how two nodes with the same name are shown and typed. */

@@ -69,7 +69,7 @@ public final class JsonFields {
 
     /**
      * An object of a file that people, scripts and spreadsheets save again: whole numbers may stand there as text or as {@code 4000.0}, short texts as numbers.
-     * Nothing with more decimals is a whole number, for {@code 40.00} in a field of cents is a mistake.
+     * Nothing with more decimals is a whole number, for {@code 40.00} in a field of whole units is a mistake.
      */
     public static JsonFields ofFile(JsonElement element, String what) throws MalformedException {
         return of(element, what, true);

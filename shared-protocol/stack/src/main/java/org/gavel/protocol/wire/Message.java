@@ -77,10 +77,6 @@ public sealed interface Message {
         /** The node takes no further subscription. */
         public static final String TOO_MANY_WATCHERS = "too-many-watchers";
 
-        public static Refused tooManyWatchers(int limit) {
-            return new Refused(TOO_MANY_WATCHERS, "Some nodes are not shown, because " + limit + " apps already watch them. They will appear when another app closes. You can still bid.");
-        }
-
         public static Refused uidTaken(NodeRef by) {
             return new Refused(UID_TAKEN, "node ID " + by.uid() + " is already in use by '" + by.name() + "' at " + by.address() + "; stop that node, or start this one with another --uid");
         }

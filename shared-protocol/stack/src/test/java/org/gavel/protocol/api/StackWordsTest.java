@@ -18,7 +18,9 @@ class StackWordsTest {
     void shouldKnowNoAuction() throws IOException {
         try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                assertThat(Files.readAllLines(file)).as("%s", file).noneMatch(OF_AUCTIONS.asPredicate());
+                assertThat(Files.readAllLines(file).stream().filter(OF_AUCTIONS.asPredicate()))
+                        .as("%s", file)
+                        .isEmpty();
             }
         }
     }

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.gavel.node.server.state.command.RingOutcome;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.monitor.Duty;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 

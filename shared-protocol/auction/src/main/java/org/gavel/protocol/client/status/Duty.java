@@ -1,4 +1,4 @@
-package org.gavel.protocol.monitor;
+package org.gavel.protocol.client.status;
 
 import org.gavel.protocol.wire.Worded;
 
