@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.client.NoticeKind;
 import org.gavel.protocol.client.SaleInfo;
 
 /**
@@ -64,8 +65,8 @@ final class ReplayedWatch implements AuctionListener {
     }
 
     @Override
-    public void onNotice(String code, String sentence) {
-        pass(listener -> listener.onNotice(code, sentence));
+    public void onNotice(NoticeKind kind, String sentence) {
+        pass(listener -> listener.onNotice(kind, sentence));
     }
 
     @Override

@@ -23,6 +23,7 @@ import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NoClusterException;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.client.NoticeKind;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.status.Duty;
@@ -219,7 +220,7 @@ class CommandsTest {
     @Test
     void shouldEndAJoinWith5WhenTheWholeClusterIsSilent() {
         program.house.endsAtOnce = false;
-        program.house.notice = "silent";
+        program.house.notice = NoticeKind.SILENT;
         assertThat(program.run("join", "lamp-3")).isEqualTo(5);
         assertThat(program.err).containsExactly("amber is silent");
     }

@@ -23,6 +23,7 @@ import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.LeaveResult;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.client.NoticeKind;
 import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.ReportedOutcome;
@@ -46,7 +47,7 @@ public final class FakeAuctionHouse extends WrappedHouse {
     public Quote quote = Quote.UNKNOWN;
     public boolean endsAtOnce = true;
     public ClientException endsBy;
-    String notice = "reconnecting";
+    NoticeKind notice = NoticeKind.RECONNECTING;
     public boolean closed;
     private final List<AuctionListener> followed = new ArrayList<>();
     /** What runs, and what is over. */

@@ -19,6 +19,7 @@ import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.client.JoinResult;
+import org.gavel.protocol.client.NoticeKind;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.faults.FaultConsole;
 import org.gavel.protocol.host.simulation.SimulatedHost;
@@ -128,8 +129,8 @@ public final class SimulatedHouse {
         }
 
         @Override
-        public void onNotice(String code, String sentence) {
-            listener.onNotice(code, sentence);
+        public void onNotice(NoticeKind kind, String sentence) {
+            listener.onNotice(kind, sentence);
         }
 
         @Override

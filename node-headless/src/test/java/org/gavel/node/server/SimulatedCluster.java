@@ -3,6 +3,7 @@ package org.gavel.node.server;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -19,6 +20,7 @@ import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClientSettings;
+import org.gavel.protocol.client.NoticeKind;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.context.PersistentState;
@@ -121,8 +123,8 @@ final class SimulatedCluster {
                 }
 
                 @Override
-                public void onNotice(String code, String sentence) {
-                    notices.add(code + ": " + sentence);
+                public void onNotice(NoticeKind kind, String sentence) {
+                    notices.add(kind.name().toLowerCase(Locale.ROOT) +  ": " + sentence);
                 }
             };
         }

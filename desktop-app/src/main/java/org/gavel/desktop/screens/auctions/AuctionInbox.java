@@ -7,6 +7,7 @@ import java.util.List;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.ClientException;
+import org.gavel.protocol.client.NoticeKind;
 import org.gavel.protocol.client.SaleInfo;
 
 /**
@@ -57,8 +58,8 @@ final class AuctionInbox implements AuctionListener {
     }
 
     @Override
-    public synchronized void onNotice(String code, String sentence) {
-        notice = code.equals("resumed") ? "" : sentence;
+    public synchronized void onNotice(NoticeKind kind, String sentence) {
+        notice = kind == NoticeKind.RESUMED ? "" : sentence;
     }
 
     @Override

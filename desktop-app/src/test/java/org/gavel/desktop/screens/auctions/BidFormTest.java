@@ -14,6 +14,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.NoticeKind;
 import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.wire.Json;
 import org.junit.jupiter.api.Tag;
@@ -254,7 +255,9 @@ class BidFormTest extends AuctionsWindow {
         for (int i = 0; i < 4; i++) {
             feed.lose(Statuses.member(i, 6), "its process has ended");
         }
-        house.listeners.get("lamp-1").onNotice("paused", "1 of 4 members is reachable; epoch 6 has no majority");
+        house.listeners
+                .get("lamp-1")
+                .onNotice(NoticeKind.PAUSED, "1 of 4 members is reachable; epoch 6 has no majority");
         TestWindow.await("the pause is explained", () -> message()
                 .equals("The auction is paused because too few of its computers are responding."));
         assertThat(TestWindow.call(
@@ -281,10 +284,10 @@ class BidFormTest extends AuctionsWindow {
         openOnLamp();
         type("60");
         robot.clickOn("#" + Ids.Auctions.BID);
-        house.listeners.get("lamp-1").onNotice("reconnecting", "the active has probably ended");
+        house.listeners.get("lamp-1").onNotice(NoticeKind.RECONNECTING, "the active has probably ended");
         TestWindow.await(
                 "it waits", () -> message().startsWith("Sending… Another computer is taking over the auction."));
-        house.listeners.get("lamp-1").onNotice("resumed", "going on");
+        house.listeners.get("lamp-1").onNotice(NoticeKind.RESUMED, "going on");
         house.bids.get(0).answer().complete(tooLow());
         TestWindow.await("the reason", () -> message().equals(TOO_LOW));
     }

@@ -15,6 +15,7 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.NoticeKind;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.client.UnconfirmedBids;
@@ -202,7 +203,7 @@ class BoardModelTest {
     void shouldNotSayForEverThatItReconnects() {
         tick(1_000);
         AuctionListener first = listeners.remove("lamp-1");
-        first.onNotice("reconnecting", "birch is silent; looking for the active of lamp-1");
+        first.onNotice(NoticeKind.RECONNECTING, "birch is silent; looking for the active of lamp-1");
         tick(1_050);
         assertThat(model.entry("lamp-1").notice()).isNotEmpty();
         first.onEnd(new RefusedException("nobody knows lamp-1 any more"));

@@ -33,6 +33,7 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.client.EventKind;
+import org.gavel.protocol.client.NoticeKind;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.money.Money;
@@ -70,7 +71,7 @@ class LiveAuctionTest {
         }
 
         @Override
-        public void onNotice(String code, String sentence) {
+        public void onNotice(NoticeKind kind, String sentence) {
             // The window shows it; this ear only counts bids.
         }
 

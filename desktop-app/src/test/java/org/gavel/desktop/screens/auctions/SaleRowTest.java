@@ -10,6 +10,7 @@ import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.AuctionStatus;
+import org.gavel.protocol.client.NoticeKind;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the board says about a sale of many lots. */
@@ -53,7 +54,7 @@ class SaleRowTest {
     @Test
     void shouldSayWhichComputersAPausedSaleLacks() {
         bid(SampleSale.NOA);
-        listener.onNotice("paused", "1 of 3 replicas reachable; birch and coral are missing");
+        listener.onNotice(NoticeKind.PAUSED, "1 of 3 replicas reachable; birch and coral are missing");
 
         ClusterView view = tick("paused");
 

@@ -22,6 +22,7 @@ import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.NoticeKind;
 import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
 
@@ -137,8 +138,8 @@ final class ScriptedAuction implements AuctionListener {
     }
 
     @Override
-    public void onNotice(String code, String sentence) {
-        listener.onNotice(code, sentence);
+    public void onNotice(NoticeKind kind, String sentence) {
+        listener.onNotice(kind, sentence);
     }
 
     @Override

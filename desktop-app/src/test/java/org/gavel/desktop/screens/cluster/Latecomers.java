@@ -11,6 +11,7 @@ import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
+import org.gavel.protocol.client.NoticeKind;
 import org.gavel.protocol.client.status.GroupState;
 import org.gavel.protocol.client.status.GroupVerdict;
 import org.gavel.protocol.identity.Uid;
@@ -51,7 +52,7 @@ final class Latecomers {
             public void onEvent(AuctionEvent event) {}
 
             @Override
-            public void onNotice(String code, String sentence) {
+            public void onNotice(NoticeKind kind, String sentence) {
                 refusal = sentence.contains("replicas reachable") ? sentence + "." : "";
             }
         });

@@ -11,6 +11,7 @@ import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.NoticeKind;
 import org.gavel.protocol.client.SaleInfo;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -84,11 +85,11 @@ public final class JoinCommand extends BidderCommand {
         }
 
         @Override
-        public void onNotice(String code, String sentence) {
-            if (code.equals("silent")) {
+        public void onNotice(NoticeKind kind, String sentence) {
+            if (kind == NoticeKind.SILENT) {
                 end.completeExceptionally(new NoAnswerException(sentence));
             } else {
-                context.lines().err(code.equals("waiting") ? sentence + "; waiting for them" : sentence);
+                context.lines().err(kind == NoticeKind.WAITING ? sentence + "; waiting for them" : sentence);
             }
         }
 

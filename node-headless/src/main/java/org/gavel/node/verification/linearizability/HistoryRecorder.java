@@ -26,6 +26,7 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.LeaveResult;
+import org.gavel.protocol.client.NoticeKind;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
@@ -355,8 +356,8 @@ public final class HistoryRecorder implements Closeable {
         }
 
         @Override
-        public void onNotice(String code, String sentence) {
-            listener.onNotice(code, sentence);
+        public void onNotice(NoticeKind kind, String sentence) {
+            listener.onNotice(kind, sentence);
         }
 
         @Override

@@ -8,6 +8,7 @@ import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.EventKind;
+import org.gavel.protocol.client.NoticeKind;
 import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.wire.Json;
 
@@ -75,8 +76,8 @@ final class LabBidder implements AuctionListener {
     }
 
     @Override
-    public void onNotice(String code, String sentence) {
-        tell("notice", "code", code, "sentence", sentence);
+    public void onNotice(NoticeKind kind, String sentence) {
+        tell("notice", "kind", kind, "sentence", sentence);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.relay.AuctionRelay;
 import org.gavel.protocol.client.relay.RelayListener;
@@ -241,7 +242,7 @@ public final class AuctionClient {
     /** Says something to a sale of many lots: a bid for one of them, or a clerk's word. Answered exactly once, as any bid is. */
     public CompletableFuture<BidResult> say(String saleId, SaleWord word) {
         Supplier<CompletableFuture<BidResult>> call = () -> withSession(saleId, session -> reservations.before(saleId, session.reservedPaddles(), word, () -> session.say(word)));
-        CompletableFuture<BidResult> answer = name.afterClaim(() -> word.type().equals("clerk") ? asClerk(call) : call.get());
+        CompletableFuture<BidResult> answer = name.afterClaim(() -> word.action() == SaleAction.CLERK ? asClerk(call) : call.get());
         return LedgerWriter.concernsCheckout(word) ? answer.thenCompose(result -> ledgerWriter.applyToCheckout(saleId, word, result)) : answer;
     }
 

@@ -13,8 +13,8 @@ public interface AuctionListener {
         return false;
     }
 
-    /** Something about the connection or the group that is no event: reconnecting, resumed, paused; silent, if no node was heard for longer than the auction could last. */
-    default void onNotice(String code, String sentence) { }
+    /** Receives news about the connection or the auction's nodes that is no event. */
+    default void onNotice(NoticeKind kind, String sentence) { }
 
     /** The stream ended for good, with the event {@code closed} before it, or because of {@code failure} (else null). */
     default void onEnd(ClientException failure) { }

@@ -63,7 +63,7 @@ class AttachmentTest {
                 mika.host.address(), PeerId.UNKNOWN, 0, next.lookupReply(0, FakeHouse.AUCTION, next, null)));
         network.run(50);
         assertThat(next.participants).hasSize(1);
-        assertThat(mika.notices).as("notified of the new auctioneer").containsExactly("resumed");
+        assertThat(mika.notices).as("notified of the new auctioneer").containsExactly(NoticeKind.RESUMED);
         assertThat(mika.get(mika.bid(2_000)).accepted()).isTrue();
     }
 
@@ -172,7 +172,7 @@ class AttachmentTest {
         assertThat(mika.notices).isEmpty();
         house.node("birch").manages().leads();
         network.run(2_000);
-        assertThat(mika.notices).containsExactly("reconnecting", "resumed");
+        assertThat(mika.notices).containsExactly(NoticeKind.RECONNECTING, NoticeKind.RESUMED);
     }
 
     @Test

@@ -67,7 +67,7 @@ class AuctionClientTest {
         assertThat(house.bidSequences()).as("no bid twice").doesNotHaveDuplicates().hasSize(20);
         assertThat(bids.stream().map(b -> b.join().seq()).toList()).isEqualTo(LongStream.rangeClosed(2, 21).boxed().toList());
         assertThat(mika.numbers()).isEqualTo(LongStream.rangeClosed(0, 21).boxed().toList());
-        assertThat(mika.notices).containsExactly("reconnecting", "resumed");
+        assertThat(mika.notices).containsExactly(NoticeKind.RECONNECTING, NoticeKind.RESUMED);
     }
 
     @Test

@@ -16,7 +16,7 @@ final class TestClient implements AuctionListener {
     final SimulatedHost host;
     final AuctionClient client;
     final List<AuctionEvent> events = new ArrayList<>();
-    final List<String> notices = new ArrayList<>();
+    final List<NoticeKind> notices = new ArrayList<>();
     boolean ended;
     ClientException endedBy;
 
@@ -90,8 +90,8 @@ final class TestClient implements AuctionListener {
     }
 
     @Override
-    public void onNotice(String code, String sentence) {
-        notices.add(code);
+    public void onNotice(NoticeKind kind, String sentence) {
+        notices.add(kind);
     }
 
     @Override

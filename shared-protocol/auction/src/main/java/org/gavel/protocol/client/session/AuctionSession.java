@@ -16,6 +16,7 @@ import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.LeaveResult;
 import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.NoticeKind;
 import org.gavel.protocol.client.Quote;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.ReportedOutcome;
@@ -230,7 +231,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
         if (!reconnecting && stream.nextIndex() > 0) {
             reconnecting = true;
             silence.begin();
-            audience.notice("reconnecting", why + "; looking for the auctioneer of " + auctionId);
+            audience.notice(NoticeKind.RECONNECTING, why + "; looking for the auctioneer of " + auctionId);
         }
     }
 
@@ -286,7 +287,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
             reconnecting = false;
             toldToWait = false;
             silence.end();
-            audience.notice("resumed", "continuing with " + attached.active() + " at event " + stream.nextIndex());
+            audience.notice(NoticeKind.RESUMED, "continuing with " + attached.active() + " at event " + stream.nextIndex());
         }
         endIfDone(); // whoever comes after the end is told the result, not refused
         pump();
@@ -409,13 +410,14 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
     @Override
     public void onStandstill(String sentence) {
         toldToWait = true;
-        audience.notice("waiting", sentence);
+        audience.notice(NoticeKind.WAITING, sentence);
     }
 
     private void onNotice(Message.Notice notice) {
-        attachment.onPaused(notice.code().equals("paused"));
-        observer.onConnected(!notice.code().equals("paused"));
-        audience.notice(notice.code(), notice.sentence());
+        boolean isPaused = notice.code().equals("paused");
+        attachment.onPaused(isPaused);
+        observer.onConnected(!isPaused);
+        audience.notice(isPaused ? NoticeKind.PAUSED : NoticeKind.RESUMED, notice.sentence());
     }
 
     private void onHeartbeat(Message.Heartbeat heartbeat) {

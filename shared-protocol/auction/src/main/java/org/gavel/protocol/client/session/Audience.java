@@ -6,6 +6,7 @@ import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.EventKind;
+import org.gavel.protocol.client.NoticeKind;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
@@ -119,17 +120,17 @@ final class Audience {
     }
 
     void onSilence(long seconds) {
-        notice("silent", "no node of the cluster has responded for " + seconds + " s, which is longer than " + auctionId + " could last; if the nodes come back, 'join " + auctionId + "' shows its result");
+        notice(NoticeKind.SILENT, "no node of the cluster has responded for " + seconds + " s, which is longer than " + auctionId + " could last; if the nodes come back, 'join " + auctionId + "' shows its result");
     }
 
     /** Once, however often it is found out. */
-    void notice(String code, String sentence) {
+    void notice(NoticeKind kind, String sentence) {
         if (sentence.equals(lastNotice)) {
             return;
         }
         lastNotice = sentence;
         for (int i = 0; i < listeners.size(); i++) {
-            listeners.get(i).onNotice(code, sentence);
+            listeners.get(i).onNotice(kind, sentence);
         }
     }
 
