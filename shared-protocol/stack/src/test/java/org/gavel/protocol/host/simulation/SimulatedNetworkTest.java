@@ -297,7 +297,7 @@ class SimulatedNetworkTest {
         });
         net.run(1);
         assertThat(did).isEmpty();
-        assertThat(net.describe()).contains("committed in auction 0002: entry 1", "b crashes");
+        assertThat(net.describe()).contains("committed in group 0002: entry 1", "b crashes");
     }
 
     @Test
