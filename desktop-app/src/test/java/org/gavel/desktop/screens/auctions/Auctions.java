@@ -12,6 +12,7 @@ import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.ReportedOutcome;
 
@@ -44,6 +45,10 @@ final class Auctions {
     static ClusterView view(long nowMs, Market market) {
         ClusterView none = ClusterView.EMPTY;
         return new ClusterView(nowMs, ClusterView.Connection.HEARD, List.of(), List.of(), none.leaders(), "1.1", 0, List.of(), List.of(), List.of(), none.elections(), null, "", 0, 0, 0, market, none.power(), Accounts.of(List.of(), none.power(), market));
+    }
+
+    static AuctionEvent snapshot(String auctionId, long seq, long timeMs, String json) {
+        return new AuctionEvent(auctionId, seq, timeMs, ReportedOutcome.of(json), false, EventKind.SNAPSHOT);
     }
 
     static AuctionEvent event(String auctionId, long seq, long timeMs, String json) {

@@ -146,7 +146,7 @@ class BoardModelTest {
     @Test
     void shouldTakeASnapshotForAllBeforeIt() {
         tick(1_000);
-        listeners.get("lamp-1").onEvent(Auctions.event("lamp-1", 9, 20_000, "{\"type\":\"snapshot\",\"state\":\"running\",\"item\":{\"id\":\"lamp\",\"title\":\"A lamp\","
+        listeners.get("lamp-1").onEvent(Auctions.snapshot("lamp-1", 9, 20_000, "{\"type\":\"snapshot\",\"state\":\"running\",\"item\":{\"id\":\"lamp\",\"title\":\"A lamp\","
             + "\"incrementCents\":700},\"seller\":\"" + Auctions.ME + "\",\"priceCents\":5000,\"leader\":\"" + Auctions.NOA
             + "\",\"leaderName\":\"noa\",\"minimumCents\":5700,\"bids\":4,\"endsAtMs\":60000,\"timeMs\":20000,\"participants\":[{\"uid\":\"" + Auctions.NOA
             + "\",\"name\":\"noa\",\"bids\":4}]}"));
@@ -235,7 +235,7 @@ class BoardModelTest {
     @Test
     void shouldNotSayThatWhoeverBidsBelowTheReserveLeadsToAnything() {
         tick(1_000);
-        listeners.get("lamp-1").onEvent(Auctions.event("lamp-1", 1, 0, "{\"type\":\"snapshot\",\"state\":\"running\",\"item\":{\"incrementCents\":500,\"reserveCents\":8000},"
+        listeners.get("lamp-1").onEvent(Auctions.snapshot("lamp-1", 1, 0, "{\"type\":\"snapshot\",\"state\":\"running\",\"item\":{\"incrementCents\":500,\"reserveCents\":8000},"
             + "\"priceCents\":4000,\"minimumCents\":4000,\"bids\":0,\"endsAtMs\":60000,\"participants\":[]}"));
         tick(1_500);
         assertThat(row().belowReserve()).as("without a bid there is nothing to say").isFalse();
@@ -285,7 +285,7 @@ class BoardModelTest {
         lamp.onEvent(Auctions.event("lamp-1", 4, 200, "{\"type\":\"leave\",\"result\":\"accepted\",\"by\":\"" + Auctions.ME + "\",\"name\":\"mika\"}"));
         tick(3_000);
         assertThat(row().mine()).isEqualTo(Mine.NOTHING);
-        lamp.onEvent(Auctions.event("lamp-1", 9, 300, "{\"type\":\"snapshot\",\"state\":\"running\",\"item\":{},\"participants\":[]}"));
+        lamp.onEvent(Auctions.snapshot("lamp-1", 9, 300, "{\"type\":\"snapshot\",\"state\":\"running\",\"item\":{},\"participants\":[]}"));
         tick(4_000);
         assertThat(model.sale("lamp-1").names().all()).as("left while the cluster was unreachable").isEmpty();
     }

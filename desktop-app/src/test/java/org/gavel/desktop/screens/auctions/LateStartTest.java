@@ -27,7 +27,7 @@ class LateStartTest {
 
     /** Returns a snapshot of an auction whose last entry was noa's bid of 60.00 at 0:38. */
     static AuctionEvent snapshot() {
-        return Auctions.event(
+        return Auctions.snapshot(
                 "lamp-1",
                 5,
                 38_000,

@@ -23,6 +23,7 @@ import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.JoinResult;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RefusedException;
@@ -155,7 +156,7 @@ class HistoryRecorderTest {
         recorder.terms("vase-1", RandomHistory.TERMS);
         house.bid("vase-1", 3, null);
         house.watch("vase-1", event -> { });
-        listeners.get(1).onEvent(AuctionEvent.of("lamp-1", 2, 0, ReportedOutcome.of("{\"type\":\"snapshot\"}"), false));
+        listeners.get(1).onEvent(new AuctionEvent("lamp-1", 2, 0, ReportedOutcome.of("{\"type\":\"snapshot\"}"), false, EventKind.SNAPSHOT));
         answers.forEach(answer -> answer.completeExceptionally(new RefusedException("there is no such auction")));
         List<AuctionHistory> histories = read(out.toString());
         assertThat(histories.get(0).operations()).as("it was never sent").isEmpty();
@@ -166,8 +167,8 @@ class HistoryRecorderTest {
     @Test
     void shouldLearnTheTermsAndTheResultFromTheStream() throws IOException, HistoryFormatException {
         AuctionListener listener = recorder.listener("lamp-1", MIKA, event -> { });
-        listener.onEvent(AuctionEvent.of("lamp-1", 2, 0, ReportedOutcome.of("{\"type\":\"snapshot\",\"state\":\"running\",\"item\":{\"id\":\"lamp\",\"title\":\"L\","
-            + "\"startPriceCents\":4000,\"incrementCents\":500,\"reserveCents\":6000},\"seller\":\"0000000000005e11\"}"), false));
+        listener.onEvent(new AuctionEvent("lamp-1", 2, 0, ReportedOutcome.of("{\"type\":\"snapshot\",\"state\":\"running\",\"item\":{\"id\":\"lamp\",\"title\":\"L\","
+            + "\"startPriceCents\":4000,\"incrementCents\":500,\"reserveCents\":6000},\"seller\":\"0000000000005e11\"}"), false, EventKind.SNAPSHOT));
         ReportedOutcome closed = ReportedOutcome.of("{\"type\":\"closed\",\"result\":\"accepted\",\"sold\":true,\"winner\":\"000000000000000a\",\"priceCents\":7000,\"bids\":3}");
         listener.onEvent(AuctionEvent.of("lamp-1", 9, 0, closed, false));
         listener.onEvent(AuctionEvent.of("lamp-1", 9, 0, closed, false));

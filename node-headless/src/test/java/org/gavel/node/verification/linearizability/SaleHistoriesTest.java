@@ -28,6 +28,7 @@ import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
@@ -315,14 +316,15 @@ class SaleHistoriesTest {
                 shown.add(sale);
             }
         });
-        listener.onEvent(AuctionEvent.of(
+        listener.onEvent(new AuctionEvent(
                 "evening-1",
                 2,
                 0,
                 ReportedOutcome.of(
                         "{\"type\":\"snapshot\",\"state\":\"running\",\"item\":{\"id\":\"evening\",\"title\":\"E\",\"startPriceCents\":0,"
                                 + "\"incrementCents\":1,\"sale\":{\"way\":\"live\",\"steps\":[]}},\"seller\":\"0000000000005e11\"}"),
-                false));
+                false,
+                EventKind.SNAPSHOT));
         recorder.say(
                 "evening-1",
                 new Uid(0xC),
