@@ -54,7 +54,8 @@ public class Counter implements Replicated {
     }
 
     private static void show(RingMember.Status<Counter> status) {
-        List<String> names = status.members().stream().map(NodeRef::name).toList();
+        List<String> names =
+                status.members().stream().map(NodeRef::name).sorted().toList();
         String manager = status.manager().map(NodeRef::name).orElse("none");
         String line = "count " + status.state().count + ", manager " + manager + ", ring " + names;
         if (!line.equals(shown)) {

@@ -221,9 +221,16 @@ public final class Settings implements IDefaultValueProvider {
 
     /**
      * Rejects unknown settings in files. A misspelt one would have no effect, and a node might look for the wrong
-     * cluster. Variables are not checked, because they may belong to another program.
+     * cluster. Variables are not checked, because they may belong to another program. The exception is the former name
+     * of {@code passphrase-file}, without which a secured cluster would start open.
      */
     public void refuseUnknown(Supplier<Set<String>> known) {
+        Given former = fromFiles.getOrDefault("class-file", fromEnvironment("class-file"));
+        if (former != null) {
+            throw CliException.usage(
+                    former.from()
+                            + ": this setting is now called 'passphrase-file', and its variable GAVEL_PASSPHRASE_FILE; rename it");
+        }
         if (!fromFiles.isEmpty()) {
             Set<String> names = known.get();
             fromFiles.entrySet().stream()

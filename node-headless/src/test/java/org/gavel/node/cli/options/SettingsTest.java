@@ -179,7 +179,14 @@ class SettingsTest {
     @Test
     void shouldRefuseTheFormerNameOfThePassphraseFile() throws IOException {
         assertThat(program.run("list", "--config", file("class-file = words"))).isEqualTo(ExitCode.USAGE);
-        assertThat(program.err).singleElement().asString().contains("there is no setting 'class-file'");
+        assertThat(program.err)
+                .singleElement()
+                .asString()
+                .contains("line 1: this setting is now called 'passphrase-file'");
+
+        program.environment = Map.of("GAVEL_CLASS_FILE", "words");
+        assertThat(program.run("list")).isEqualTo(ExitCode.USAGE);
+        assertThat(program.err).last().asString().contains("GAVEL_CLASS_FILE: this setting is now called");
     }
 
     @Test

@@ -63,10 +63,10 @@ public final class RingMember<S extends Replicated> {
                 true,
                 MembershipPolicy.LAB);
         node = new RingNode<>(settings, host, onStopped, () -> newMachine(newState.get()));
-        submissions = new Submissions(node.context(), node.participant());
+        submissions = new Submissions(node.context(), node.participant(), onStopped::onRefused);
         node.router().onManager(Message.Submit.class, submissions::onSubmit);
-        node.router()
-                .on(Message.Answer.class, (from, answer) -> submissions.onApplied(answer.session(), answer.sequence()));
+        node.router().on(Message.Answer.class, (from, answer) -> submissions.onAnswer(answer));
+        node.router().on(Message.Notice.class, (from, refusal) -> submissions.onAnswer(refusal));
         node.participant().attach(new Events(), new OtherGroups() {});
     }
 
@@ -120,7 +120,7 @@ public final class RingMember<S extends Replicated> {
 
         @Override
         public ManagerDuties dutiesIn(RingGroup<ReplicatedMachine<S>> ring) {
-            submissions.onRingEntered();
+            submissions.onRingEntered(ring.foundation());
             return new ManagerDuties() {};
         }
 

@@ -2,6 +2,8 @@ package org.gavel.protocol.api;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
+import java.util.function.Consumer;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
@@ -20,19 +22,28 @@ final class Submissions {
     private final NodeContext context;
     private final RingParticipant<?> participant;
     private final Deque<byte[]> waiting = new ArrayDeque<>();
+    private final Consumer<String> onRefused;
+    private long foundation;
     private long session;
     /** The sequence number of the first waiting command. */
     private long sequence;
 
-    Submissions(NodeContext context, RingParticipant<?> participant) {
+    Submissions(NodeContext context, RingParticipant<?> participant, Consumer<String> onRefused) {
+        this.onRefused = onRefused;
         this.context = context;
         this.participant = participant;
     }
 
-    /** Begins a session with a ring that this node enters. */
-    void onRingEntered() {
-        session = context.randomId();
-        sequence = 1;
+    /**
+     * Begins a session with another ring. A member that was evicted keeps its session, because its command may have
+     * been committed.
+     */
+    void onRingEntered(long itsFoundation) {
+        if (itsFoundation != foundation) {
+            foundation = itsFoundation;
+            session = context.randomId();
+            sequence = 1;
+        }
     }
 
     void add(byte[] command) {
@@ -50,34 +61,48 @@ final class Submissions {
         }
         Message.Submit submit = new Message.Submit(context.self().uid(), session, sequence, sequence, waiting.peek());
         if (context.isSelf(manager)) {
-            if (isApplied(submit)) {
-                onApplied(session, sequence);
-            }
+            append(submit).ifPresent(this::onAnswer);
         } else {
             participant.ring().links().send(manager, Links.RING_GROUP, submit);
         }
     }
 
-    /** Answers a repeated command, because a member that has caught up by a snapshot has not seen its entry. */
     void onSubmit(Origin from, Message.Submit submit) {
-        if (participant.isRingGroup(from.group()) && isApplied(submit)) {
-            context.links()
-                    .send(from.node(), from.group(), new Message.Answer(submit.session(), submit.sequence(), 0, ""));
+        if (participant.isRingGroup(from.group())) {
+            append(submit).ifPresent(answer -> context.links().send(from.node(), from.group(), answer));
         }
     }
 
-    /** Appends a command to the log unless it is there already, and returns true if it has been applied before. */
-    private boolean isApplied(Message.Submit submit) {
+    /**
+     * Appends a command to the log unless it is there already. A member learns the result from the log, and needs an
+     * answer only if the command is refused, or if a snapshot has hidden its entry.
+     */
+    private Optional<Message> append(Message.Submit submit) {
         RingGroup<?> ring = participant.ring();
-        return ring.group().submit(submit, 0).kind() == SubmitResult.Kind.ANSWERED
-                && ring.state().hasUsersData();
+        SubmitResult result = ring.group().submit(submit, 0);
+        return switch (result.kind()) {
+            case ANSWERED ->
+                ring.state().hasUsersData()
+                        ? Optional.of(new Message.Answer(submit.session(), submit.sequence(), result.index(), ""))
+                        : Optional.empty();
+            case REFUSED -> Optional.of(new Message.Notice("refused", result.sentence()));
+            default -> Optional.empty();
+        };
+    }
+
+    void onAnswer(Message message) {
+        if (message instanceof Message.Answer answer) {
+            onApplied(answer.session(), answer.sequence());
+        } else if (message instanceof Message.Notice refusal) {
+            onRefused.accept("the manager has refused a command: " + refusal.sentence());
+        }
     }
 
     void onApplied(LogEntry entry) {
         onApplied(entry.session(), entry.sequence());
     }
 
-    void onApplied(long itsSession, long itsSequence) {
+    private void onApplied(long itsSession, long itsSequence) {
         if (itsSession == session && itsSequence == sequence) {
             waiting.remove();
             sequence++;

@@ -60,6 +60,29 @@ class RingMemberTest {
     }
 
     @Test
+    void shouldNotRepeatACommandOfAMemberThatWasEvictedBeforeItsCommit() {
+        Node amber = start("amber", 10);
+        Node birch = start("birch", 20);
+        Node coral = start("coral", 30);
+        birch.submit("first");
+        assertThatAllAgreeOn("coral", "first");
+
+        network.cut(birch.host(), amber.host());
+        network.cut(coral.host(), amber.host());
+        amber.submit("once");
+        network.run(100);
+        network.partition(List.of(amber.host()), List.of(birch.host(), coral.host()));
+        network.run(20_000);
+        assertThat(coral.lines()).containsExactly("first", "once");
+        assertThat(coral.member().status().orElseThrow().members()).hasSize(2);
+        network.heal();
+
+        assertThatAllAgreeOn("coral", "first", "once");
+        amber.submit("last");
+        assertThatAllAgreeOn("coral", "first", "once", "last");
+    }
+
+    @Test
     void shouldStopANodeWhoseIdIsTaken() {
         start("amber", 10);
         assertThatAllAgreeOn("amber");
