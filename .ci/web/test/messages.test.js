@@ -80,7 +80,7 @@ const NO_MESSAGE = /^undefined/;
 const SOLD = { state: "sold" };
 const dismiss = () => globalThis.document.getElementById("message-close").onclick();
 
-test("a winner is told of a reoffer, and of an undo", () => {
+test("a winner is notified of a reoffer, and of an undo", () => {
   for (const [after, expected] of [
     [[undefined, 0, 1000, []], /warn: Your purchase of Clock was cancelled.*on sale again/],
     [[8, 1, 5000], /warn: Your purchase of Clock was cancelled.*on sale again/],
@@ -92,7 +92,7 @@ test("a winner is told of a reoffer, and of an undo", () => {
   }
 });
 
-test("a guest who owed nothing is told when her bid binds her again", () => {
+test("a guest who owed nothing is notified when her bid binds her again", () => {
   for (const state of ["passed", "withdrawn"]) {
     const see = openPage();
     see(23, 2, 5200);
@@ -101,7 +101,7 @@ test("a guest who owed nothing is told when her bid binds her again", () => {
   }
 });
 
-test("a buyer of tickets is told of each one that goes or comes back", () => {
+test("a buyer of tickets is notified of each one that goes or comes back", () => {
   const see = openPage();
   const have = (bought) => see(undefined, 0, 1000, [{ bought }], { fixedPrice: { priceCents: 1000, sold: bought } });
   assert.match(have(2), NO_MESSAGE);

@@ -23,7 +23,7 @@ function duty(name) {
   return ["winning", "reserve", "partner"].includes(name) ? "is bound" : "is free";
 }
 
-test("the guest is told of every change in what she owes or is bound to", () => {
+test("the guest is notified of every change in what she owes or is bound to", () => {
   const untold = CHANGES.filter(({ from, to, news }) => duty(from) !== duty(to) && !news);
   assert.deepEqual(untold, []);
 });

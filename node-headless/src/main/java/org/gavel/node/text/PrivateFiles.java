@@ -18,7 +18,7 @@ public final class PrivateFiles {
 
     private PrivateFiles() {}
 
-    /** Creates an empty file. It is private from the start, because whoever opened it earlier could keep reading it. */
+    /** Creates an empty file. It is private from the start, or a user who opened it earlier could keep reading it. */
     public static Path create(Path file) throws IOException {
         return hasPermissions(file)
                 ? Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER_ONLY))

@@ -108,7 +108,7 @@ class SaleOfManyLotsTest {
         assertThat(last().inFront().lot()).isEqualTo("2");
         assertThat(last())
                 .usingRecursiveComparison()
-                .ignoringFields("timeMs", "you", "listed", "closingTerms")
+                .ignoringFields("position.timeMs", "you", "secrets.listed", "secrets.closingTerms")
                 .isEqualTo(await(clara.client.sale(EVENING)));
     }
 
@@ -128,7 +128,7 @@ class SaleOfManyLotsTest {
                     .isCloseTo(after.phase() == SalePhase.PAUSED ? 0 : 2_000, within(100L));
             assertThat(after)
                     .usingRecursiveComparison()
-                    .ignoringFields("timeMs", "you", "listed", "closingTerms")
+                    .ignoringFields("position.timeMs", "you", "secrets.listed", "secrets.closingTerms")
                     .isEqualTo(await(cluster.bidder("late" + after.position().seq())
                             .client
                             .sale(EVENING)));

@@ -29,7 +29,7 @@ import org.gavel.protocol.web.WebDirectory;
 public record CardPage(String html, int cards, int codes, List<String> notes, ExportFile.Readers readers) {
     public static final String NO_WEB_NODE = "the cards have no QR codes, because no node serves phones; "
             + "start one with 'gavel-node node --web 8080', and save the cards again";
-    /** This is for whoever prints the cards. On paper, it would push the second card off its sheet. */
+    /** This is for the person who prints the cards. On paper, it would push the second card off its sheet. */
     private static final String INCOMPLETE = "@media screen{body::before{display:block;margin-bottom:6mm;padding:4mm;"
             + "border:.6mm solid #111;font-weight:700;content:'These cards may be incomplete, because a part of the"
             + " event could not be read. Save them again once its computers are running.'}}\n";

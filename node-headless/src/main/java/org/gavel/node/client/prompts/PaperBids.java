@@ -105,7 +105,7 @@ public record PaperBids(List<Line> lines) {
             return claim().filter(WinnersClaim::isBoughtAtOnce).isPresent();
         }
 
-        /** Whoever has sold a lot below its reserve has waived the reserve. */
+        /** A clerk who has sold a lot below its reserve has waived the reserve. */
         boolean isBelowReserve() {
             return !row.isSold()
                     && terms.filter(it -> cents < it.prices().reserveCents()).isPresent();

@@ -1,4 +1,4 @@
-// Decides what a guest is told when their position on a lot changes.
+// Decides how a guest is notified when their position on a lot changes.
 
 /**
  * The news for each change: the row is the position before, and the column the position after. A dash is no news.

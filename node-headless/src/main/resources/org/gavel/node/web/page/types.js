@@ -108,7 +108,7 @@
  */
 
 /**
- * What a guest is told about a lot. "again" is a bid that binds the guest again, "wonLater" a win or its price after a
+ * A guest's news about a lot. "again" is a bid that binds the guest again, "wonLater" a win or its price after a
  * correction, "undone" a purchase whose lot is on sale again, and "notYetWon" a win that is only the highest bid again.
  * @typedef {Exclude<Standing, ""> | "again" | "atOnce" | "takenBack" | "wonLater" | "undone" | "reopened" | "notYetWon"
  *   | "fewer"} News

@@ -42,7 +42,7 @@ public final class Money {
 
     /**
      * Returns the currency that these amounts name, or an empty string if they name none. A text that is no amount is
-     * passed over.
+     * ignored.
      *
      * @throws IllegalArgumentException if they name different ones
      */

@@ -102,7 +102,9 @@ public final class WebCalls {
                 in -> in.has("shortCode") ? Optional.of(ShortCode.within(in)) : Optional.empty());
     }
 
-    /** Revokes one token for good. The paddle's other tokens and its short code stay, and a repeat changes nothing. */
+    /**
+     * Revokes one token permanently. The paddle's other tokens and its short code stay, and a repeat changes nothing.
+     */
     public CompletableFuture<Void> revokeToken(String token) {
         return callWithToken(RequestKind.SIGN_OUT, token, new JsonObject(), in -> null);
     }
