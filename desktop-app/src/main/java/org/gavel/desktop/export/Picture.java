@@ -45,6 +45,6 @@ public final class Picture {
 
     private static boolean isSettled(ClusterView view) {
         return view.connection() == ClusterView.Connection.HEARD && view.leaders().agreed() && view.market().list() != null
-            && view.nodes().stream().noneMatch(node -> node.health().isLiving() && !"member".equals(node.status().phase()));
+            && view.nodes().stream().noneMatch(node -> node.health().isLiving() && !node.status().isMember());
     }
 }

@@ -61,7 +61,7 @@ public final class FeedBuffer {
             return;
         }
         if (known == null || known.status().incarnation() <= status.incarnation()) {
-            boolean starting = power == NodePower.STARTING && !"member".equals(status.phase());
+            boolean starting = power == NodePower.STARTING && !status.isMember();
             nodes.put(status.uid(), new NodeReport(status, nowMs, 0, "", starting ? NodePower.STARTING : NodePower.ON));
         }
     }

@@ -113,7 +113,7 @@ public final class ClusterModel {
         reach.update(reports.values(), now);
         InstalledView newest = InstalledView.newest(speakers(reports, now), frame.market().status());
         List<NodeStatus> witnesses = reports.values().stream().filter(report -> ownHealth(report, now) == NodeHealth.ALIVE).map(NodeReport::status)
-            .filter(status -> "member".equals(status.phase())).toList();
+            .filter(status -> status.isMember()).toList();
         Set<String> acquitted = acquitted(reports, witnesses, now);
         Map<String, Verdicts.Verdict> givenUp = givenUp(reports, witnesses, newest, now);
         givenUp.keySet().removeAll(acquitted);
@@ -257,7 +257,7 @@ public final class ClusterModel {
         for (String uid : ringOrder.update(known, living)) {
             NodeReport report = reports.get(uid);
             boolean old = report.heardMs() + TOLD_MS < newestWordMs.get(Served.by(report.status()));
-            Role role = ReportedGroups.hasSuccessor(report.status(), living.values()) && health.get(uid).isLiving() ? Role.FORMER : Role.of(report.status().role());
+            Role role = ReportedGroups.hasSuccessor(report.status(), living.values()) && health.get(uid).isLiving() ? Role.FORMER : Role.of(report.status().duty());
             nodes.add(node(report, names.get(Uid.parseHex(uid)), role, health.get(uid), givenUp.get(uid), logs, old, now));
         }
         return nodes;

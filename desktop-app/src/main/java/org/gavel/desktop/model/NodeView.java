@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.log.LogCell;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -67,7 +68,7 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHe
         if (role == Role.INM) {
             return auctionId.isEmpty() ? Optional.empty() : Optional.of(roleIn(auctionId));
         }
-        return Role.of(status.role()) == Role.INM && !auctionId.isEmpty() ? Optional.of(Role.INM) : Optional.empty();
+        return status.duty() == Duty.INM && !auctionId.isEmpty() ? Optional.of(Role.INM) : Optional.empty();
     }
 
     /** Returns its status as if it served only this auction, or its usual status if it does not serve it. */
@@ -84,7 +85,7 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHe
     }
 
     private NodeView about(NodeStatus part) {
-        return part == status ? this : new NodeView(uid, name, Role.of(part.role()), part.auctionId(), health, electing, beat, seenMsAgo, downMs, why, List.of(), readOnly, part);
+        return part == status ? this : new NodeView(uid, name, Role.of(part.duty()), part.auctionId(), health, electing, beat, seenMsAgo, downMs, why, List.of(), readOnly, part);
     }
 
     /** Returns whether it may be silent only because the app itself is cut off. */

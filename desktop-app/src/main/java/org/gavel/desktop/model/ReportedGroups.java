@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.election.Office;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.Beliefs;
@@ -40,7 +41,7 @@ final class ReportedGroups {
 
     /** Returns whether this is the status of an auctioneer whose successor is among the others. */
     static boolean hasSuccessor(NodeStatus status, Collection<NodeStatus> others) {
-        return Role.of(status.role()) == Role.ACTIVE
+        return status.duty() == Duty.ACTIVE
                 && StatusReports.ofAuction(status)
                         .filter(of(
                                 others.stream()

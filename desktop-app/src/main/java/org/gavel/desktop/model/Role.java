@@ -1,5 +1,7 @@
 package org.gavel.desktop.model;
 
+import org.gavel.protocol.client.status.Duty;
+
 /** A node's duty, as its status names it. */
 public enum Role {
     IDLE("idle"), INM("manager"), ACTIVE("auctioneer"), FOLLOWER("follower"),
@@ -21,13 +23,12 @@ public enum Role {
         return this == INM || this == ACTIVE;
     }
 
-    /** The role of a status; one that this version does not know counts as idle. */
-    public static Role of(String statusWord) {
-        return switch (statusWord) {
-            case "inm" -> INM;
-            case "active" -> ACTIVE;
-            case "follower" -> FOLLOWER;
-            default -> IDLE;
+    public static Role of(Duty duty) {
+        return switch (duty) {
+            case INM -> INM;
+            case ACTIVE -> ACTIVE;
+            case FOLLOWER -> FOLLOWER;
+            case IDLE -> IDLE;
         };
     }
 }

@@ -126,7 +126,7 @@ final class Sides {
 
     /** A node may name the other side's manager for a while, so the sides are read from whom the nodes hear. */
     private void observeContacts(List<NodeView> living, long now) {
-        List<NodeView> heard = living.stream().filter(node -> node.isHeard() && "member".equals(node.status().phase())).toList();
+        List<NodeView> heard = living.stream().filter(node -> node.isHeard() && node.status().isMember()).toList();
         Contacts contacts = new Contacts(sides.size() < 2 ? List.of() : heard.stream().map(NodeView::status).toList(), ClusterModel.GRACE_MS);
         Stream<List<NodeView>> groups = !contacts.areKnown() ? sides.values().stream()
             : contacts.sides().stream().map(side -> heard.stream().filter(node -> side.contains(node.status().uid())).toList());
@@ -146,7 +146,7 @@ final class Sides {
     static Map<String, List<NodeView>> sides(List<NodeView> living) {
         Map<String, List<NodeView>> sides = new LinkedHashMap<>();
         for (NodeView node : living) {
-            if (node.health() == NodeHealth.ALIVE && "member".equals(node.status().phase())) {
+            if (node.health() == NodeHealth.ALIVE && node.status().isMember()) {
                 sides.computeIfAbsent(node.status().inm(), inm -> new ArrayList<>()).add(node);
             }
         }

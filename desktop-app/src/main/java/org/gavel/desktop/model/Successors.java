@@ -27,7 +27,7 @@ public final class Successors {
 
     private Successors(Map<String, NodeStatus> known, Set<String> living, Function<NodeStatus, String> successor) {
         Set<String> members = new HashSet<>(living);
-        members.removeIf(uid -> !"member".equals(known.get(uid).phase()));
+        members.removeIf(uid -> !known.get(uid).isMember());
         for (String uid : members) {
             String at = successor.apply(known.get(uid));
             // A node may still name one that has failed. Its messages will go to the one after that.

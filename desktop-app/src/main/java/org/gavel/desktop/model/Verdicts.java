@@ -92,7 +92,7 @@ final class Verdicts {
         boolean crashed = false;
         boolean shutDown = false;
         // Members watch members: of one that is none yet they may just have found out that its former start has ended.
-        boolean joining = !"member".equals(report.status().phase());
+        boolean joining = !report.status().isMember();
         for (Map.Entry<Uid, Doubt> each : by.entrySet()) {
             Doubt doubt = each.getValue();
             boolean known = doubt.proven && !joining;

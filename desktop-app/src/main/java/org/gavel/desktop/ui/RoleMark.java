@@ -60,7 +60,7 @@ public final class RoleMark extends StackPane {
             if (node.health() != NodeHealth.ALIVE) {
                 return SUSPECTED;
             }
-            if (!"member".equals(node.status().phase())) {
+            if (!node.status().isMember()) {
                 return STARTING;
             }
             return node.electing() && !node.role().leads() && node.role() != Role.FORMER ? CANDIDATE : of(node.role());

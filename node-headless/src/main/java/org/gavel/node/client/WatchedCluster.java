@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.host.udp.UdpHost;
 import org.gavel.protocol.host.udp.UdpHostSettings;
@@ -124,8 +125,8 @@ public final class WatchedCluster implements AutoCloseable {
             return false;
         }
         NodeStatus first = all.get(0);
-        boolean agreed = all.stream().allMatch(s -> "member".equals(s.phase()) && s.view().equals(first.view()) && s.inm().equals(first.inm()));
-        return agreed && statuses.containsKey(first.inm()) && "inm".equals(statuses.get(first.inm()).role());
+        boolean agreed = all.stream().allMatch(s -> s.isMember() && s.view().equals(first.view()) && s.inm().equals(first.inm()));
+        return agreed && statuses.containsKey(first.inm()) && statuses.get(first.inm()).duty() == Duty.INM;
     }
 
     @Override

@@ -160,7 +160,7 @@ final class GuideModel {
         return view.nodes().stream()
                 .filter(node -> node.health().isLiving()
                         && node.role() == role
-                        && "member".equals(node.status().phase()))
+                        && node.status().isMember())
                 .count();
     }
 

@@ -18,10 +18,10 @@ import org.gavel.desktop.feed.SentBid;
 import org.gavel.desktop.feed.steps.DatagramView;
 import org.gavel.desktop.feed.steps.PausedInstant;
 import org.gavel.desktop.feed.steps.StepReport;
-import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.model.log.LogCell;
 import org.gavel.desktop.model.log.LogCells;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.client.status.GroupState;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
@@ -221,9 +221,8 @@ record StepSentences(PausedInstant instant, Function<String, MoneyFormat> moneyO
         boolean led = instant.statuses().stream()
                 .flatMap(status -> status.perAuction().stream())
                 .anyMatch(status -> group.isOfRing()
-                        ? Role.of(status.role()) == Role.INM
-                        : Role.of(status.role()) == Role.ACTIVE
-                                && status.auctionId().equals(group.auctionId()));
+                        ? status.duty() == Duty.INM
+                        : status.duty() == Duty.ACTIVE && status.auctionId().equals(group.auctionId()));
         String state =
                 switch (led || !group.isCounted() || group.state() == GroupState.PAUSED
                         ? group.state()

@@ -88,7 +88,7 @@ final class SimulationTruth {
         NodeStatus status = node.status();
         NodeStatus.LogStatus log = status.auction();
         return new State(
-                Role.of(status.role()),
+                Role.of(status.duty()),
                 "member".equals(status.phase()) ? Uid.parseHex(status.successor()) : null,
                 node.inside().isActive() && log != null && !log.notice().startsWith("paused"));
     }

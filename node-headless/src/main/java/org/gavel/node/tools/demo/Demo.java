@@ -35,7 +35,6 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
-import org.gavel.protocol.wire.Worded;
 
 /** The demonstration, from the first process to the verdict. */
 final class Demo implements AutoCloseable {
@@ -206,13 +205,13 @@ final class Demo implements AutoCloseable {
     // ---------------------------------------------------------------- the crashes
 
     private void killActive(StartResult auction) throws InterruptedException {
-        NodeStatus active = byRole("active");
+        NodeStatus active = byRole(Duty.ACTIVE);
         if (active == null) {
             complaints.add("there is no auctioneer to kill");
             return;
         }
         Moment kill = kill(active);
-        NodeStatus successor = cluster.awaitStatus(s -> isSuccessor(s, "active", active), TAKE_OVER_MS).orElse(null);
+        NodeStatus successor = cluster.awaitStatus(s -> isSuccessor(s, Duty.ACTIVE, active), TAKE_OVER_MS).orElse(null);
         if (successor == null) {
             tellStory(active, kill, auction.group());
             complaints.add("no auctioneer took over from " + active.name());
@@ -228,13 +227,13 @@ final class Demo implements AutoCloseable {
     }
 
     private void killManager() throws InterruptedException {
-        NodeStatus inm = byRole("inm");
+        NodeStatus inm = byRole(Duty.INM);
         if (inm == null) {
             complaints.add("there is no manager to kill");
             return;
         }
         Moment kill = kill(inm);
-        Optional<NodeStatus> successor = cluster.awaitStatus(s -> isSuccessor(s, "inm", inm), TAKE_OVER_MS);
+        Optional<NodeStatus> successor = cluster.awaitStatus(s -> isSuccessor(s, Duty.INM, inm), TAKE_OVER_MS);
         tellStory(inm, kill, Links.RING_GROUP);
         successor.ifPresentOrElse(s -> tookOver(DemoReport.TakeOver.NEW_MANAGER, inm, s, s.sentAtMs() - kill.wallMs), () -> complaints.add("no manager took over from " + inm.name()));
     }
@@ -243,7 +242,7 @@ final class Demo implements AutoCloseable {
 
     private Moment kill(NodeStatus node) throws InterruptedException {
         LocalNode process = processes.byUid(Uid.parseHex(node.uid())).orElseThrow(() -> new NodeFailedException(node.name() + " exited unexpectedly", null));
-        report.killing(new NodeInfo(node.uid(), node.name(), node.address(), Worded.of(Duty.class, node.role()), node.auctionId(), node.incarnation(), 0, null));
+        report.killing(new NodeInfo(node.uid(), node.name(), node.address(), node.duty(), node.auctionId(), node.incarnation(), 0, null));
         Moment moment = new Moment(System.nanoTime(), System.currentTimeMillis());
         process.kill();
         process.awaitEnd(TAKE_OVER_MS);
@@ -274,12 +273,12 @@ final class Demo implements AutoCloseable {
         report.takeOver(takeOver);
     }
 
-    private NodeStatus byRole(String role) {
-        return cluster.statuses().stream().filter(s -> s.role().equals(role)).findFirst().orElse(null);
+    private NodeStatus byRole(Duty role) {
+        return cluster.statuses().stream().filter(s -> s.duty() == role).findFirst().orElse(null);
     }
 
-    private static boolean isSuccessor(NodeStatus status, String role, NodeStatus killed) {
-        return status.role().equals(role) && !status.uid().equals(killed.uid());
+    private static boolean isSuccessor(NodeStatus status, Duty role, NodeStatus killed) {
+        return status.duty() == role && !status.uid().equals(killed.uid());
     }
 
     /** Ends everything: bidders, watchers, and every process. */

@@ -2,6 +2,7 @@ package org.gavel.protocol.monitor;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
@@ -9,6 +10,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.replication.GroupReport;
 import org.gavel.protocol.replication.Replicas;
 import org.gavel.protocol.wire.InjectedFault;
+import org.gavel.protocol.wire.Worded;
 
 /**
  * What a node says of itself to whoever watches: at each heartbeat, and at once on change. JSON on the wire; a field may be added, none is
@@ -98,6 +100,16 @@ public record NodeStatus(String uid, String name, String address, long incarnati
             details.participants(), details.suspicionWhys(), details.supervised(), faults, details.hostName(), details.otherAuctions(), details.ringSize());
         return new NodeStatus(uid, name, address, incarnation, phase, role, auctionId, view, epoch, inm, caretaker, successor, predecessor, suspicions,
             election, ringLog, auction, lastHeardMs, datagramsSent, datagramsResent, sentAtMs, own);
+    }
+
+    /** Returns the {@link #role} as a constant. One that this version does not know counts as idle. */
+    public Duty duty() {
+        return Worded.findOr(Duty.class, role, Duty.IDLE);
+    }
+
+    /** Returns true if the node is a member of a ring. */
+    public boolean isMember() {
+        return "member".equals(phase);
     }
 
     /** Returns this incarnation of the node. */

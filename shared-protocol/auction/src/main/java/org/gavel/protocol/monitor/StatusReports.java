@@ -3,6 +3,7 @@ package org.gavel.protocol.monitor;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus.LogReport;
 import org.gavel.protocol.monitor.NodeStatus.LogStatus;
@@ -29,7 +30,7 @@ public final class StatusReports {
                         Objects.requireNonNullElse(status.ringLog(), NO_LOG),
                         details,
                         status.inm(),
-                        "inm".equals(status.role())));
+                        status.duty() == Duty.INM));
     }
 
     /** Returns nothing while the node serves no auction. */
@@ -40,7 +41,7 @@ public final class StatusReports {
                         log,
                         details,
                         details == null ? "" : details.leader(),
-                        "active".equals(status.role()) || "serving".equals(log.role())));
+                        status.duty() == Duty.ACTIVE || "serving".equals(log.role())));
     }
 
     private static GroupReport read(LogStatus log, LogReport details, String leader, boolean leads) {
