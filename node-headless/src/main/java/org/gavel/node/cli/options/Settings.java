@@ -158,6 +158,7 @@ public final class Settings implements IDefaultValueProvider {
                 throw new CliException(ExitCode.USAGE, e.getMessage(), e);
             }
         }
+        refuseFormerPassphraseFile();
     }
 
     private void readEvent(EventFolder folder) {
@@ -221,16 +222,9 @@ public final class Settings implements IDefaultValueProvider {
 
     /**
      * Rejects unknown settings in files. A misspelt one would have no effect, and a node might look for the wrong
-     * cluster. Variables are not checked, because they may belong to another program. The exception is the former name
-     * of {@code passphrase-file}, without which a secured cluster would start open.
+     * cluster. Variables are not checked, because they may belong to another program.
      */
     public void refuseUnknown(Supplier<Set<String>> known) {
-        Given former = fromFiles.getOrDefault("class-file", fromEnvironment("class-file"));
-        if (former != null) {
-            throw CliException.usage(
-                    former.from()
-                            + ": this setting is now called 'passphrase-file', and its variable GAVEL_PASSPHRASE_FILE; rename it");
-        }
         if (!fromFiles.isEmpty()) {
             Set<String> names = known.get();
             fromFiles.entrySet().stream()
@@ -270,6 +264,16 @@ public final class Settings implements IDefaultValueProvider {
         }
         Given variable = fromEnvironment(name);
         return variable != null ? variable : fromFiles.get(name);
+    }
+
+    /** If this setting were ignored, a secured cluster would start open. */
+    private void refuseFormerPassphraseFile() {
+        Given former = fromFiles.getOrDefault("class-file", fromEnvironment("class-file"));
+        if (former != null) {
+            throw CliException.usage(
+                    former.from()
+                            + ": this setting is now called 'passphrase-file', and its variable GAVEL_PASSPHRASE_FILE; rename it");
+        }
     }
 
     /** The subcommands of {@code event} are named with their group, because there are two commands called join. */
