@@ -32,7 +32,7 @@ public class Counter implements Replicated {
 
     public static void main(String[] args) throws IOException {
         if (args.length != 2 || !args[1].matches("[1-9]\\d{0,8}")) {
-            stop("Give this node a name and a positive ID, such as: amber 10");
+            stop("Give this node a name and an ID of up to nine digits, other than 0, such as: amber 10");
         }
         // The host has the sockets, the timers and the one thread on which all protocols run.
         UdpHost host = UdpHost.open(UdpHostSettings.of(BindAddress.resolve("loopback"), DISCOVERY_PORT));
@@ -56,7 +56,7 @@ public class Counter implements Replicated {
     private static void show(RingMember.Status<Counter> status) {
         List<String> names =
                 status.members().stream().map(NodeRef::name).sorted().toList();
-        String manager = status.manager().map(NodeRef::name).orElse("none");
+        String manager = status.manager().map(NodeRef::name).orElse("none (electing, or waiting for a majority)");
         String line = "count " + status.state().count + ", manager " + manager + ", ring " + names;
         if (!line.equals(shown)) {
             shown = line;

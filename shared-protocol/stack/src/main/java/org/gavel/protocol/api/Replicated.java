@@ -5,10 +5,7 @@ package org.gavel.protocol.api;
  * must therefore depend on the commands alone, and not on a clock or a random number.
  */
 public interface Replicated {
-    /**
-     * Applies a committed command. It must not throw, because every node would, so check a command before submitting
-     * it.
-     */
+    /** Applies a committed command. If it throws, every node stops, so check a command before submitting it. */
     void apply(String command);
 
     /** Returns the whole state as text. A node that joins late gets it in place of the oldest commands. */

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.gavel.protocol.membership.RingMachine;
 import org.gavel.protocol.membership.ViewPayload;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -29,10 +30,12 @@ final class ReplicatedMachine<S extends Replicated> implements RingMachine {
 
     private final S state;
     private final Consumer<LogEntry> onApplied;
+    private final Consumer<String> onFailed;
     private RingView view = RingView.NONE;
     private Phase phase = Phase.UNUSED;
 
-    ReplicatedMachine(S state, Consumer<LogEntry> onApplied) {
+    ReplicatedMachine(S state, Consumer<LogEntry> onApplied, Consumer<String> onFailed) {
+        this.onFailed = onFailed;
         this.state = state;
         this.onApplied = onApplied;
     }
@@ -54,10 +57,20 @@ final class ReplicatedMachine<S extends Replicated> implements RingMachine {
             phase = hasUsersData() ? phase : Phase.DISSOLVED;
         } else if (phase != Phase.DISSOLVED) {
             phase = Phase.USED;
-            state.apply(GSON.fromJson(new String(entry.body(), UTF_8), String.class));
+            applyToState(GSON.fromJson(new String(entry.body(), UTF_8), String.class));
             onApplied.accept(entry);
         }
         return NO_OUTCOME;
+    }
+
+    /** The entry counts as applied anyway, so that the other members reach it too and give the same reason. */
+    private void applyToState(String command) {
+        try {
+            state.apply(command);
+        } catch (RuntimeException e) {
+            onFailed.accept("apply threw " + e + " for the command '" + PlainText.line(command)
+                    + "'; check each command before you submit it");
+        }
     }
 
     private static RingView viewIn(LogEntry entry) {

@@ -62,7 +62,7 @@ public final class RingMember<S extends Replicated> {
                 true,
                 true,
                 MembershipPolicy.LAB);
-        node = new RingNode<>(settings, host, onStopped, () -> newMachine(newState.get()));
+        node = new RingNode<>(settings, host, onStopped, () -> newMachine(newState.get(), onStopped));
         submissions = new Submissions(node.context(), node.participant(), onStopped::onRefused);
         node.router().onManager(Message.Submit.class, submissions::onSubmit);
         node.router().on(Message.Answer.class, (from, answer) -> submissions.onAnswer(answer));
@@ -70,8 +70,8 @@ public final class RingMember<S extends Replicated> {
         node.participant().attach(new Events(), new OtherGroups() {});
     }
 
-    private ReplicatedMachine<S> newMachine(S state) {
-        return new ReplicatedMachine<>(state, submissions::onApplied);
+    private ReplicatedMachine<S> newMachine(S state, RingControl onStopped) {
+        return new ReplicatedMachine<>(state, submissions::onApplied, onStopped::onRefused);
     }
 
     /** Sets the listener that is called whenever the manager, the members or the state may have changed. */

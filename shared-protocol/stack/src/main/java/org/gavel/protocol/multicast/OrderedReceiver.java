@@ -6,8 +6,8 @@ import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
 /**
- * A participant's side of the reliable total-order multicast: takes what came and hands out each entry once, in index order, without a gap,
- * its checksum compared with the entry before.
+ * The receiving side of the total-order multicast. It delivers each entry once, in the order of the log and without a gap, and checks that
+ * each entry's checksum continues that of the one before.
  */
 public final class OrderedReceiver {
     /** Takes the sequence. */

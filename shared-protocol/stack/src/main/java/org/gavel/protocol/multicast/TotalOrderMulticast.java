@@ -12,9 +12,8 @@ import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.Message;
 
 /**
- * The sequencer's side of the reliable total-order multicast: committed entries of one group go to every attached participant, in order,
- * each from where it stands. The log itself is the buffer: a participant costs one number, and what several need at the same place is
- * built once.
+ * The sending side of the total-order multicast. It sends a group's committed entries to every attached participant, in the order of the log.
+ * The log itself is the buffer, so it keeps only the next index of each participant. A message that several of them need is built once.
  */
 public final class TotalOrderMulticast {
     /** What became of participants. Called at the end of a call into the multicast, never in the midst of it. */

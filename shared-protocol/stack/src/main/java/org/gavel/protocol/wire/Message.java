@@ -78,7 +78,7 @@ public sealed interface Message {
         public static final String TOO_MANY_WATCHERS = "too-many-watchers";
 
         public static Refused uidTaken(NodeRef by) {
-            return new Refused(UID_TAKEN, "node ID " + by.uid() + " is already in use by '" + by.name() + "' at " + by.address() + "; stop that node, or start this one with another --uid");
+            return new Refused(UID_TAKEN, "node ID " + by.uid() + " is already in use by '" + by.name() + "' at " + by.address() + "; stop that node, or start this one with another ID (--uid for gavel-node)");
         }
     }
 

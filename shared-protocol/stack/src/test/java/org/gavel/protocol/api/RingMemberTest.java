@@ -94,6 +94,20 @@ class RingMemberTest {
     }
 
     @Test
+    void shouldStopEveryNodeWithTheReasonIfApplyThrows() {
+        start("amber", 10);
+        Node birch = start("birch", 20);
+        assertThatAllAgreeOn("birch");
+
+        birch.submit("");
+        network.run(1_000);
+
+        assertThat(reasonsToStop)
+                .hasSize(2)
+                .allMatch(reason -> reason.contains("IllegalArgumentException: an empty line"));
+    }
+
+    @Test
     void shouldRefuseACommandThatNoEntryHolds() {
         assertThatThrownBy(() -> start("amber", 10).member().submit("x".repeat(300_000)))
                 .hasMessageContaining("split it");
@@ -184,6 +198,9 @@ class RingMemberTest {
 
         @Override
         public void apply(String command) {
+            if (command.isEmpty()) {
+                throw new IllegalArgumentException("an empty line");
+            }
             all.add(command);
         }
 
