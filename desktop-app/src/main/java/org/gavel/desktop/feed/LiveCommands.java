@@ -80,8 +80,8 @@ final class LiveCommands implements NodeCommands {
     }
 
     @Override
-    public CompletableFuture<Uid> startNode() {
-        return local.startNode();
+    public CompletableFuture<Uid> startNode(Uid wanted) {
+        return local.startNode(wanted);
     }
 
     @Override

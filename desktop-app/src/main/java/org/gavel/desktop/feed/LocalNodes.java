@@ -94,13 +94,16 @@ public final class LocalNodes implements AutoCloseable {
 
     /**
      * Starts one more node, and completes when it is listening. Outside the demo, the node is one that {@code gavel-node node} would start: it resumes
-     * from the cluster's first free data folder, and has that folder's ID.
+     * from the cluster's first free data folder that fits the wanted ID, which is {@link Uid#NOBODY} if any will do.
      */
-    public CompletableFuture<Uid> startNode() {
-        if (folders == null) {
-            return startNode(null, null);
+    public synchronized CompletableFuture<Uid> startNode(Uid wanted) {
+        if (nodes.containsKey(wanted) || planned.containsKey(wanted)) {
+            return CompletableFuture.failedFuture(new NodeFailedException(ShortIds.takenSentence(wanted), null));
         }
-        Uid uid = new Uid(random.nextLong() | 1);
+        if (folders == null) {
+            return startNode(wanted.isNobody() ? null : wanted, null);
+        }
+        Uid uid = wanted.isNobody() ? new Uid(random.nextLong() | 1) : wanted;
         return startNode(uid, NodeNames.of(uid));
     }
 

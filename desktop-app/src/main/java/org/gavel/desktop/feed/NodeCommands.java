@@ -23,8 +23,8 @@ public interface NodeCommands {
     /** The operator's word that a node has ended for good. */
     CompletableFuture<Void> forget(Uid node);
 
-    /** Starts one more node on this machine; its uid. */
-    CompletableFuture<Uid> startNode();
+    /** Starts one more node on this machine; its uid. With {@link Uid#NOBODY}, it may have any. */
+    CompletableFuture<Uid> startNode(Uid wanted);
 
     /** Starts a node again that was started from here and has ended, under its old uid and with its disk. */
     CompletableFuture<Void> restart(Uid node);

@@ -83,7 +83,7 @@ public abstract class ReadOnlyFeed implements ClusterFeed, NodeCommands {
     }
 
     @Override
-    public CompletableFuture<Uid> startNode() {
+    public CompletableFuture<Uid> startNode(Uid wanted) {
         return refusal();
     }
 

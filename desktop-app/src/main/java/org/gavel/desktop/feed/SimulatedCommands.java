@@ -62,11 +62,14 @@ final class SimulatedCommands implements NodeCommands {
     }
 
     @Override
-    public CompletableFuture<Uid> startNode() {
-        Uid uid = new Uid(uids.nextLong() | 1);
+    public CompletableFuture<Uid> startNode(Uid wanted) {
+        Uid uid = wanted.isNobody() ? new Uid(uids.nextLong() | 1) : wanted;
         return onSimulation(run -> "You started a node.", run -> {
             if (run.world().nodes().size() >= SimulatedFeed.NODES_MAX) {
                 throw new RefusedException("the simulation already has " + SimulatedFeed.NODES_MAX + " nodes, which is the maximum");
+            }
+            if (run.world().nodes().stream().anyMatch(node -> node.uid().equals(uid))) {
+                throw new RefusedException(ShortIds.takenSentence(uid));
             }
             return run.world().startNode(uid).uid();
         });

@@ -56,7 +56,7 @@ public final class InjectedFaults {
     /** A fault may keep a node from renewing its report. A partition does not, so its report ends with silence. */
     private boolean isCurrent(NodeView node, Kind kind) {
         return switch (kind) {
-            case KILL, HEAL -> false;
+            case KILL, SHUTDOWN, HEAL -> false;
             case KEEP_DOWN ->
                 view.power().of(node.uid()) == NodePower.ON || view.power().of(node.uid()) == NodePower.ABSENT;
             case PAUSE, ISOLATE -> view.power().of(node.uid()) == NodePower.ON;

@@ -79,6 +79,7 @@ public final class Ids {
         public static final String FIND_CLUSTERS = "find-clusters";
         public static final String COPY_COMMAND = "copy-command";
         public static final String KILL = "kill";
+        public static final String SHUT_DOWN = "shut-down";
         public static final String RESTART = "restart";
         public static final String PAUSE = "pause";
         public static final String ISOLATE = "isolate";

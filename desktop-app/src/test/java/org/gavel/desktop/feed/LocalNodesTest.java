@@ -1,6 +1,7 @@
 package org.gavel.desktop.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.UUID;
 import org.gavel.node.runtime.launcher.JvmLauncher;
@@ -24,15 +25,24 @@ class LocalNodesTest {
     void shouldResumeTheNodeOfAUsersClusterAfterTheAppHasClosed() {
         Uid first;
         try (LocalNodes nodes = open()) {
-            first = nodes.startNode().join();
+            first = nodes.startNode(Uid.NOBODY).join();
             nodes.cutPower(uid -> {});
             Eventually.USUALLY.holds("the node has exited", nodes::hasEnded);
             nodes.restart(first).join();
             assertThat(nodes.pid(first)).isPresent();
         }
         try (LocalNodes nodes = open()) {
-            assertThat(nodes.startNode().join()).isEqualTo(first);
-            assertThat(nodes.startNode().join()).isNotEqualTo(first);
+            assertThat(nodes.startNode(Uid.NOBODY).join()).isEqualTo(first);
+            assertThat(nodes.startNode(Uid.NOBODY).join()).isNotEqualTo(first);
+        }
+    }
+
+    @Test
+    void shouldStartANodeWithAChosenIdOnlyOnce() {
+        Uid chosen = ShortIds.parse("7a00");
+        try (LocalNodes nodes = open()) {
+            assertThat(nodes.startNode(chosen).join()).isEqualTo(chosen);
+            assertThatThrownBy(nodes.startNode(chosen)::join).hasMessageContaining("Another node has the ID 7a00");
         }
     }
 }

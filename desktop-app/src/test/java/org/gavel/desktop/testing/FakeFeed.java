@@ -244,8 +244,8 @@ public final class FakeFeed implements ClusterFeed, NodeCommands {
     }
 
     @Override
-    public CompletableFuture<Uid> startNode() {
-        return ask("start").thenApply(nothing -> new Uid(1));
+    public CompletableFuture<Uid> startNode(Uid wanted) {
+        return ask(wanted.isNobody() ? "start" : "start " + wanted.shortForm()).thenApply(nothing -> new Uid(1));
     }
 
     @Override

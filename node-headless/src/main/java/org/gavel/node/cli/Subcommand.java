@@ -19,6 +19,7 @@ import org.gavel.node.cli.admin.PauseCommand;
 import org.gavel.node.cli.admin.PhraseCommand;
 import org.gavel.node.cli.admin.RecoverCommand;
 import org.gavel.node.cli.admin.ReleaseCommand;
+import org.gavel.node.cli.admin.ShutdownCommand;
 import org.gavel.node.cli.admin.StatusCommand;
 import org.gavel.node.cli.bidding.BidCommand;
 import org.gavel.node.cli.bidding.EndCommand;
@@ -74,6 +75,21 @@ enum Subcommand {
     STATUS(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Show the ring, its leaders and the auctions"),
     CLIENT(Topic.AUCTIONS, Place.PROGRAM, "Open a shell for these commands"),
     ITEM(Topic.AUCTIONS, Place.ALSO_IN_SHELL, "Add, change, remove or import items"),
+    DEMO(Topic.TEACHING, Place.PROGRAM, "Watch a failover on local nodes"),
+    KILL(Topic.TEACHING, Place.ALSO_IN_SHELL, "Crash a node"),
+    SHUTDOWN(Topic.TEACHING, Place.ALSO_IN_SHELL, "Shut a node down gracefully"),
+    PAUSE(Topic.TEACHING, Place.ALSO_IN_SHELL, "Freeze a node for a while"),
+    ISOLATE(Topic.TEACHING, Place.ALSO_IN_SHELL, "Cut a node off from the network for a while"),
+    UNPLUG(Topic.TEACHING, Place.ALSO_IN_SHELL, "Fail a whole machine for a while"),
+    PARTITION(Topic.TEACHING, Place.ALSO_IN_SHELL, "Split the network for a while"),
+    DEGRADE(Topic.TEACHING, Place.ALSO_IN_SHELL, "Lose or delay a share of the datagrams"),
+    RESTART(Topic.TEACHING, Place.ALSO_IN_SHELL, "Restart a node that is kept down"),
+    HEAL(Topic.TEACHING, Place.ALSO_IN_SHELL, "End all injected faults"),
+    EXPLAIN(Topic.TEACHING, Place.ALSO_IN_SHELL, "Explain how each leader was elected"),
+    SIMULATE(Topic.TEACHING, Place.PROGRAM, "Test whole clusters on a simulated network"),
+    BREAK_RULE(Topic.TEACHING, Place.PROGRAM, "Remove a protocol rule and see what fails"),
+    CHECK_HISTORY(Topic.TEACHING, Place.PROGRAM, "Check a history for linearizability"),
+    BENCH(Topic.TEACHING, Place.PROGRAM, "Measure throughput, latency and failover"),
     EVENT(Topic.SALES, Place.PROGRAM, "Host, join and manage an event"),
     LOTS(Topic.SALES, Place.PROGRAM, "Preview a list of lots"),
     SELL(Topic.SALES, Place.ALSO_IN_SHELL, "Start a live, timed or silent sale"),
@@ -90,20 +106,6 @@ enum Subcommand {
     RESULTS(Topic.CHECKOUT, Place.ALSO_IN_SHELL, "Show or save the results and bills"),
     LEDGER(Topic.CHECKOUT, Place.ALSO_IN_SHELL, "List corrections, charges and payments"),
     ERASE_NAMES(Topic.CHECKOUT, Place.ALSO_IN_SHELL, "Erase guests' names and contact details"),
-    DEMO(Topic.TEACHING, Place.PROGRAM, "Watch a failover on local nodes"),
-    KILL(Topic.TEACHING, Place.ALSO_IN_SHELL, "Crash a node"),
-    PAUSE(Topic.TEACHING, Place.ALSO_IN_SHELL, "Freeze a node for a while"),
-    ISOLATE(Topic.TEACHING, Place.ALSO_IN_SHELL, "Cut a node off from the network for a while"),
-    UNPLUG(Topic.TEACHING, Place.ALSO_IN_SHELL, "Fail a whole machine for a while"),
-    PARTITION(Topic.TEACHING, Place.ALSO_IN_SHELL, "Split the network for a while"),
-    DEGRADE(Topic.TEACHING, Place.ALSO_IN_SHELL, "Lose or delay a share of the datagrams"),
-    RESTART(Topic.TEACHING, Place.ALSO_IN_SHELL, "Restart a node that is kept down"),
-    HEAL(Topic.TEACHING, Place.ALSO_IN_SHELL, "End all injected faults"),
-    EXPLAIN(Topic.TEACHING, Place.ALSO_IN_SHELL, "Explain how each leader was elected"),
-    SIMULATE(Topic.TEACHING, Place.PROGRAM, "Test whole clusters on a simulated network"),
-    BREAK_RULE(Topic.TEACHING, Place.PROGRAM, "Remove a protocol rule and see what fails"),
-    CHECK_HISTORY(Topic.TEACHING, Place.PROGRAM, "Check a history for linearizability"),
-    BENCH(Topic.TEACHING, Place.PROGRAM, "Measure throughput, latency and failover"),
     CLUSTERS(Topic.OPERATIONS, Place.ALSO_IN_SHELL, "List the clusters that answer"),
     PHRASE(Topic.OPERATIONS, Place.PROGRAM, "Generate a passphrase"),
     OPERATOR(Topic.OPERATIONS, Place.PROGRAM, "Become an operator of a secured cluster"),
@@ -120,9 +122,9 @@ enum Subcommand {
     /** The task under which the help lists a command. */
     enum Topic {
         AUCTIONS("Run and use auctions"),
+        TEACHING("Study faults and elections"),
         SALES("Sell a list of lots"),
         CHECKOUT("Check out guests"),
-        TEACHING("Study faults and elections"),
         OPERATIONS("Operate a cluster"),
         PROGRAM("Get help and set up");
 
@@ -203,6 +205,7 @@ enum Subcommand {
             case LEAVE -> new LeaveCommand();
             case END -> new EndCommand();
             case KILL -> new KillCommand();
+            case SHUTDOWN -> new ShutdownCommand();
             case PAUSE -> new PauseCommand();
             case ISOLATE -> new IsolateCommand();
             case UNPLUG -> new UnplugCommand();

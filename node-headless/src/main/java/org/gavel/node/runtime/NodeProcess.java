@@ -47,7 +47,7 @@ public final class NodeProcess {
 
     /** Says why a node stopped running. */
     public enum Exit {
-        /** The node was interrupted, or its parent process stopped it or exited. */
+        /** The node was interrupted or shut down by a user, or its parent process stopped it or exited. */
         STOPPED,
         /** The cluster did not admit the node. */
         REFUSED,
@@ -389,6 +389,11 @@ public final class NodeProcess {
         @Override
         public void kill() {
             Runtime.getRuntime().halt(KILLED);
+        }
+
+        @Override
+        public void terminate() {
+            stop(Exit.STOPPED);
         }
 
         @Override

@@ -24,6 +24,7 @@ import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.LinkLayer;
+import org.gavel.protocol.membership.LeaderElection;
 import org.gavel.protocol.membership.ManagerDuties;
 import org.gavel.protocol.membership.Membership;
 import org.gavel.protocol.membership.Origin;
@@ -111,6 +112,13 @@ public final class ServerNode {
     /** Injects a fault as if a console had asked for it. */
     public void inject(InjectedFault fault) {
         api.faults().inject(fault);
+    }
+
+    /** Returns the election in which this member can be a candidate: that of its auction, or else the manager's. */
+    public LeaderElection election() {
+        return auctions().current() == null
+                ? ring().election()
+                : auctions().current().election();
     }
 
     /** Records a trace event and sends it to the monitors. */

@@ -25,6 +25,8 @@ import org.gavel.protocol.seal.IdentityKey;
 import org.gavel.protocol.seal.Operators;
 import org.gavel.protocol.seal.Operators.Operator;
 import org.gavel.protocol.seal.Phrase;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.InjectedFault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,6 +93,24 @@ class FaultCommandsTest {
         run("heal");
         assertThat(faults()).isEmpty();
         assertThat(world.runUntil(world::isSettled, 30_000)).isTrue();
+    }
+
+    @Test
+    void shouldShutTheAuctioneerDownWithAGoodbye() {
+        startAuction();
+        SimulatedNode former = world.active(AUCTION);
+        List<TraceEvent> traced = new ArrayList<>();
+        world.traces(traced::add);
+
+        run("shutdown " + former.name());
+        awaitSuccessorOf(former);
+
+        assertThat(program.out).last().asString().startsWith(former.name()).endsWith("was shut down");
+        assertThat(former.isAlive()).isFalse();
+        assertThat(traced).noneMatch(event -> event.is(TraceKind.FAULT_ENDED));
+        assertThat(traced)
+                .anyMatch(event -> event.is(TraceKind.DEAD) && event.sentence().contains("shut down"));
+        bidAndTime();
     }
 
     @Test

@@ -31,7 +31,7 @@ class HelpTest {
             "(node|event|demo|bench|simulate|break-rule|catalogue|clusters|explain|log|operator) .*|.*--(watch|bind|event)\\b.*");
 
     /** These would wait for an auction's end or damage the shared cluster, so they get a fake one. */
-    private static final Pattern FAKED = Pattern.compile("(join|kill|pause|isolate|forget) .*");
+    private static final Pattern FAKED = Pattern.compile("(join|kill|shutdown|pause|isolate|forget) .*");
 
     private static final SimulatedHouse HOUSE = new SimulatedHouse(5);
 
@@ -52,7 +52,7 @@ class HelpTest {
                 .containsExactlyInAnyOrderElementsOf(SYNTAX.getSubcommands().keySet());
         assertThat(program.out)
                 .allMatch(line -> line.length() <= 80 && !line.startsWith("     "))
-                .containsSubsequence("Run and use auctions:", "Sell a list of lots:");
+                .containsSubsequence("Run and use auctions:", "Study faults and elections:", "Sell a list of lots:");
     }
 
     @Test

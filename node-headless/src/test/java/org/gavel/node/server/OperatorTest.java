@@ -74,6 +74,8 @@ class OperatorTest {
         for (SimulatedClient other : List.of(client("carl", null), client("bert", BERT))) {
             assertThatThrownBy(() -> answer(other.client().fault(last.name(), "kill", 0)))
                     .hasMessageContaining("only this cluster's operator (anna) may run this command");
+            assertThatThrownBy(() -> answer(other.client().fault(last.name(), "shutdown", 0)))
+                    .hasMessageContaining("only this cluster's operator (anna) may run this command");
             assertThatThrownBy(() -> answer(other.client().release("lamp")))
                     .hasMessageContaining("only this cluster's operator (anna) may run this command");
         }

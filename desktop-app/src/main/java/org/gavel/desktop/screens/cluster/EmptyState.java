@@ -19,6 +19,7 @@ import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.SimulationDialog;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Digits;
 
 /** Replaces the ring while there is no node, and offers ways to get a cluster. */
@@ -54,7 +55,7 @@ final class EmptyState {
         this.desk = desk;
         searchedAtNs = desk.clock().elapsedNs() - SEARCH_PERIOD_NS;
         root = Fxml.load(this, "empty.fxml");
-        startNode.setOnAction(event -> actions.addNode());
+        startNode.setOnAction(event -> actions.addNode(Uid.NOBODY));
     }
 
     Node node() {

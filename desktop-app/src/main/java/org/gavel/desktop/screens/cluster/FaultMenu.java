@@ -28,7 +28,7 @@ final class FaultMenu extends MenuButton {
         setId(ClusterIds.FAULTS);
         setMinWidth(USE_PREF_SIZE);
         setTooltip(new Tooltip("Cause a fault, or check the auction after one"));
-        for (NodeAction action : List.of(NodeAction.KILL, NodeAction.PAUSE, NodeAction.ISOLATE)) {
+        for (NodeAction action : List.of(NodeAction.KILL, NodeAction.SHUT_DOWN, NodeAction.PAUSE, NodeAction.ISOLATE)) {
             add(action.word() + " the selected node…", () -> actions.performOnSelected(action));
         }
         getItems().add(new SeparatorMenuItem());

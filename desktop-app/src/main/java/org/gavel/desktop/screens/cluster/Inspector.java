@@ -88,6 +88,7 @@ final class Inspector {
         wire(NodeAction.ISOLATE, Ids.Cluster.ISOLATE);
         wire(NodeAction.RESTART, Ids.Cluster.RESTART);
         wire(NodeAction.FORGET, Ids.Cluster.FORGET);
+        wire(NodeAction.SHUT_DOWN, Ids.Cluster.SHUT_DOWN);
         wire(NodeAction.KILL, Ids.Cluster.KILL);
     }
 

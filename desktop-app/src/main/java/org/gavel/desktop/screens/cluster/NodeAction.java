@@ -9,11 +9,13 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.BoardLine;
+import org.gavel.node.runtime.supervisor.RestartPolicy;
+import org.gavel.node.text.Durations;
 import org.gavel.protocol.wire.InjectedFault;
 
 /** What may be done to a node, and, if it may not, why. Knows no control. */
 enum NodeAction {
-    KILL("Kill", "K"), RESTART("Restart", "R"), PAUSE("Pause", "Space"), ISOLATE("Isolate", ""), FORGET("Forget", ""), DISMISS("Remove from view", "");
+    KILL("Kill", "K"), SHUT_DOWN("Shut down", ""), RESTART("Restart", "R"), PAUSE("Pause", "Space"), ISOLATE("Isolate", ""), FORGET("Forget", ""), DISMISS("Remove from view", "");
 
     private final String word;
     private final String key;
@@ -34,7 +36,7 @@ enum NodeAction {
 
     /** Asks before it acts. */
     boolean asks() {
-        return this == KILL || this == PAUSE || this == ISOLATE || this == FORGET;
+        return this == KILL || this == SHUT_DOWN || this == PAUSE || this == ISOLATE || this == FORGET;
     }
 
     /** Why it cannot be done now, as a sentence; empty if it can. */
@@ -47,7 +49,7 @@ enum NodeAction {
         }
         boolean dead = node.health() == NodeHealth.DEAD;
         return switch (this) {
-            case KILL, PAUSE, ISOLATE -> dead ? Optional.of(node.name() + " is already dead") : whyNoFault(node);
+            case KILL, SHUT_DOWN, PAUSE, ISOLATE -> dead ? Optional.of(node.name() + " is already dead") : whyNoFault(node);
             case RESTART -> mode == FeedMode.SIMULATION && !dead ? Optional.of(node.name() + " is running. Only a stopped node can be restarted.")
                 : commands.whyNoRestart(node.uid());
             case FORGET -> dead ? Optional.empty() : Optional.of(node.name() + " is still responding. Only a permanently dead node can be forgotten.");
@@ -86,6 +88,9 @@ enum NodeAction {
     String consequence(NodeView node, ClusterView view) {
         return switch (this) {
             case KILL -> KillForecast.of(node, view);
+            case SHUT_DOWN -> "The node tells the others that it is leaving, and then exits. They need not detect a failure."
+                + (node.status().details() == null || node.status().details().supervised() == null ? ""
+                    : " Its machine restarts it after " + Durations.brief(RestartPolicy.DELAY_MS) + ".");
             case PAUSE -> "The process is frozen for this time. The other nodes will suspect it and may evict it until it responds again.";
             case ISOLATE -> "All packets to and from the node are dropped for this time.";
             case FORGET -> "This permanently removes " + node.name() + ", so that it no longer counts towards the quorum. Do this only if it will never return with its data. Entries that only this node stored are lost.";

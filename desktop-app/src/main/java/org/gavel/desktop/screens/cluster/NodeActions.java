@@ -71,6 +71,7 @@ final class NodeActions {
         NodeCommands commands = desk.feed().nodes();
         switch (action) {
             case KILL -> questions.confirmKill(node, comeback -> kill(node, comeback, commands));
+            case SHUT_DOWN -> questions.confirm(action, node, () -> report(action, node, desk.noteFault("You shut down " + node.name(), inject(uid, Kind.SHUTDOWN, 0))));
             case FORGET -> questions.confirm(action, node, () -> forget(node, commands));
             case PAUSE -> questions.seconds(action, node, s -> report(action, node, desk.noteFault("You paused " + node.name(), inject(uid, Kind.PAUSE, s * 1_000L))));
             case ISOLATE -> questions.seconds(action, node, s -> report(action, node, desk.noteFault("You isolated " + node.name(), inject(uid, Kind.ISOLATE, s * 1_000L))));
@@ -95,9 +96,14 @@ final class NodeActions {
         return desk.feed().nodes().inject(Map.of(node, InjectedFault.of(kind, forMs)));
     }
 
-    /** Starts one more node, and reports the result. */
     void addNode() {
-        desk.feed().nodes().startNode().whenCompleteAsync((uid, failure) -> desk.notify(failure == null
+        addNode(Uid.NOBODY);
+    }
+
+    /** Starts one more node, and reports the result. With {@link Uid#NOBODY}, it may have any ID. */
+    void addNode(Uid wanted) {
+        desk.noteFault("You added " + (wanted.isNobody() ? "a node" : "the node " + wanted.shortForm()), desk.feed().nodes().startNode(wanted))
+            .whenCompleteAsync((uid, failure) -> desk.notify(failure == null
             ? Notice.of("Node started", uid.shortForm() + " is joining the ring")
             : Notice.warning("No node was started", Failures.message(failure))), desk.ui());
     }

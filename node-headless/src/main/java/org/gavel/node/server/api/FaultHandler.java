@@ -96,15 +96,15 @@ public final class FaultHandler {
         if (!current.settings().allowFaults()) {
             return "this node was started without --allow-faults";
         }
-        return fault.map(this::refusal).orElse("unknown fault '" + command.fault() + "'; use kill, pause or isolate");
+        return fault.map(this::refusal)
+                .orElse("unknown fault '" + command.fault() + "'; use kill, shutdown, pause or isolate");
     }
 
     private String refusal(InjectedFault fault) {
         if (fault.kind() == Kind.KEEP_DOWN && !control.isSupervised()) {
             return "this node was started without --nodes, so nothing restarts it and a plain kill keeps it down";
         }
-        boolean lasts = fault.kind() != Kind.KILL && fault.kind() != Kind.HEAL;
-        if (lasts && (fault.forMs() <= 0 || fault.forMs() > InjectedFault.DURATION_MS_MAX)) {
+        if (fault.kind().lasts() && (fault.forMs() <= 0 || fault.forMs() > InjectedFault.DURATION_MS_MAX)) {
             return "a fault must last between 1 ms and 1 h";
         }
         boolean isShare = fault.percent() >= 0 && fault.percent() <= 100;
@@ -132,11 +132,14 @@ public final class FaultHandler {
         if (running.get(fault.kind()) != added) {
             return;
         }
-        host.schedule(fault.forMs(), () -> end(added));
+        if (fault.kind().lasts()) {
+            host.schedule(fault.forMs(), () -> end(added));
+        }
         enforce();
         switch (fault.kind()) {
             case KILL -> control.kill();
             case KEEP_DOWN -> control.killAndKeepDown(fault.forMs());
+            case SHUTDOWN -> control.terminate();
             case PAUSE -> control.pause(fault.forMs());
             case ISOLATE -> control.onIsolated(true);
             default -> {

@@ -16,6 +16,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.membership.LeaderElection;
 import org.gavel.protocol.membership.NodeGroupListener;
 import org.gavel.protocol.replication.Configuration;
 import org.gavel.protocol.replication.GroupStatus;
@@ -145,6 +146,10 @@ public final class AuctionGroup {
 
     public ReplicatedGroup group() {
         return log;
+    }
+
+    public LeaderElection election() {
+        return election;
     }
 
     public ElectionStatus electionStatus() {

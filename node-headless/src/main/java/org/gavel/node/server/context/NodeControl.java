@@ -12,6 +12,9 @@ public interface NodeControl extends RingControl {
     /** Terminates the process at once, without a graceful shutdown. */
     default void kill() {}
 
+    /** Shuts the node down gracefully, as SIGTERM does. */
+    default void terminate() {}
+
     /** Freezes the node for the given time. Datagrams that arrive meanwhile wait in the socket. */
     default void pause(long ms) {}
 

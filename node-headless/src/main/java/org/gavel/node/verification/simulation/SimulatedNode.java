@@ -9,6 +9,7 @@ import org.gavel.node.server.context.NodeSettings;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.membership.LeaderElection;
 import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.wire.InjectedFault;
@@ -122,6 +123,7 @@ public final class SimulatedNode implements NodeControl {
     }
 
     /** Says goodbye first, as after SIGTERM: whoever hears it knows for certain that it has ended. */
+    @Override
     public void terminate() {
         host.execute(() -> {
             node.announceShutdown();
@@ -143,6 +145,11 @@ public final class SimulatedNode implements NodeControl {
     /** Drops every packet from and to it for {@code ms}. */
     public void isolate(long ms) {
         host.isolate(ms);
+    }
+
+    /** Returns the election in which this member can be a candidate. */
+    public LeaderElection election() {
+        return node.election();
     }
 
     /** Injects a fault as a user's command does, so that the node also reports it. */

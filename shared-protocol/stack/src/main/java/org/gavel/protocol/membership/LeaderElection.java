@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.gavel.protocol.context.NodeContext;
@@ -58,6 +59,8 @@ public abstract class LeaderElection {
     private LastLeader last;
     private boolean wasLeaderQuiet;
     private boolean isLeaderPaused;
+    /** Receives the start of each election in the place of the pre-vote, or is null. */
+    private Consumer<Runnable> insteadOfPreVote;
 
     /** The members of a view in ring order, and those that may win. */
     public record Ballot(ViewId view, List<NodeRef> members, Predicate<NodeRef> isCandidate) {}
@@ -212,7 +215,9 @@ public abstract class LeaderElection {
             onLeaderLost.run();
         }
         probeSuccessors();
-        if (preVote.isWaiting()) {
+        if (insteadOfPreVote != null) {
+            insteadOfPreVote.accept(() -> begin(reason));
+        } else if (preVote.isWaiting()) {
             preVote.passIfGranted();
         } else if (!lcr.isRunning() && status().candidate()) {
             preVote.request(() -> begin(reason));
@@ -236,6 +241,14 @@ public abstract class LeaderElection {
                 }
             }
         }
+    }
+
+    /**
+     * Lets a simulation choose the initiators. When this node loses its leader, it hands the start of its election to
+     * the replacement, which may run it later or never. Null restores the pre-vote.
+     */
+    public final void replacePreVote(Consumer<Runnable> replacement) {
+        insteadOfPreVote = replacement;
     }
 
     /** Starts an election without a pre-vote, which a leader may do in order to step down. */

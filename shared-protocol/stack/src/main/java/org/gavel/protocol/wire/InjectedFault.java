@@ -8,7 +8,7 @@ import org.gavel.protocol.text.Plurals;
 /**
  * A fault that a user causes on purpose, as it concerns one node.
  *
- * @param forMs how long it lasts from now; 0 for {@link Kind#KILL} and {@link Kind#HEAL}
+ * @param forMs how long it lasts from now; 0 unless its kind {@linkplain Kind#lasts lasts}
  * @param peers the nodes on the other sides of a partition
  * @param percent the share of the incoming datagrams that is lost or delayed
  * @param delayMs how late those datagrams are
@@ -24,6 +24,8 @@ public record InjectedFault(Kind kind, long forMs, List<Uid> peers, int percent,
         KILL,
         /** The process exits at once, and its supervisor does not restart it before the fault ends. */
         KEEP_DOWN,
+        /** The process announces that it leaves, and then exits. */
+        SHUTDOWN,
         /** The process is frozen. */
         PAUSE,
         /** No datagram arrives or leaves. */
@@ -38,6 +40,11 @@ public record InjectedFault(Kind kind, long forMs, List<Uid> peers, int percent,
         DELAY,
         /** All faults of the node end. */
         HEAL;
+
+        /** Returns whether this has a duration. */
+        public boolean lasts() {
+            return this != KILL && this != SHUTDOWN && this != HEAL;
+        }
 
         /** Returns whether the node answers no monitor while this lasts. */
         public boolean silences() {
@@ -75,6 +82,7 @@ public record InjectedFault(Kind kind, long forMs, List<Uid> peers, int percent,
         return switch (kind) {
             case KILL -> "is killed";
             case KEEP_DOWN -> "is killed and kept down";
+            case SHUTDOWN -> "is shut down";
             case PAUSE -> "is paused";
             case ISOLATE -> "is isolated";
             case PARTITION -> "is cut off from " + others;
