@@ -27,6 +27,7 @@ import org.gavel.protocol.seal.Operators.Operator;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.InjectedFault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -109,7 +110,9 @@ class FaultCommandsTest {
         assertThat(former.isAlive()).isFalse();
         assertThat(traced).noneMatch(event -> event.is(TraceKind.FAULT_ENDED));
         assertThat(traced)
-                .anyMatch(event -> event.is(TraceKind.DEAD) && event.sentence().contains("shut down"));
+                .filteredOn(event -> event.is(TraceKind.DEAD))
+                .isNotEmpty()
+                .allMatch(event -> event.finding().cause() == FailureCause.SHUTDOWN);
         bidAndTime();
     }
 

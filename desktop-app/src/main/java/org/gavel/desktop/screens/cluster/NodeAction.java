@@ -88,7 +88,7 @@ enum NodeAction {
     String consequence(NodeView node, ClusterView view) {
         return switch (this) {
             case KILL -> KillForecast.of(node, view);
-            case SHUT_DOWN -> "The node tells the others that it is leaving, and then exits. They need not detect a failure."
+            case SHUT_DOWN -> "The node tells the others that it is leaving, and then exits. They need not wait for a timeout."
                 + (node.status().details() == null || node.status().details().supervised() == null ? ""
                     : " Its machine restarts it after " + Durations.brief(RestartPolicy.DELAY_MS) + ".");
             case PAUSE -> "The process is frozen for this time. The other nodes will suspect it and may evict it until it responds again.";

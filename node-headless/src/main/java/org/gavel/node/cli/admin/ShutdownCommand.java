@@ -6,8 +6,8 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "shutdown",
-        description = "Shuts a node down gracefully: it tells the others before it exits, so they need not detect a"
-                + " failure. A node of 'node --nodes N' restarts after 5 s. The node must run with --allow-faults"
+        description = "Shuts a node down gracefully: it tells the others before it exits, so they need not wait for a"
+                + " timeout. A node of 'node --nodes N' restarts after 5 s. The node must run with --allow-faults"
                 + " (the default on loopback).",
         footer = {"", "Examples:", "  gavel-node shutdown amber"})
 public final class ShutdownCommand extends FaultCommand {
