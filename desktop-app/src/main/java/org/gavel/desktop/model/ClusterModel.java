@@ -15,6 +15,7 @@ import org.gavel.desktop.feed.NodeCommands;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.model.banner.Banner;
+import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.model.election.ElectionHistory;
 import org.gavel.desktop.model.election.ElectionScene;
 import org.gavel.desktop.model.election.ElectionSource;
@@ -109,6 +110,7 @@ public final class ClusterModel {
                 tracker.add(event, now);
             }
         }
+        List<Election> finished = elections.until(now);
         verdicts.forget(reports);
         reach.update(reports.values(), now);
         InstalledView newest = InstalledView.newest(speakers(reports, now), frame.market().status());
@@ -126,7 +128,7 @@ public final class ClusterModel {
         PowerView power = starts.mark(PowerView.from(reports.values()), now);
         accounts = Accounts.of(nodes, power, frame.market());
         List<Banner> banners = sides.banners(nodes, accounts, names, power, frame);
-        ElectionsView known = new ElectionsView(elections.until(now), tracker.update(ReportedGroups.offices(nodes), now, nodeNames), ElectionScene.NONE);
+        ElectionsView known = new ElectionsView(finished, tracker.update(ReportedGroups.offices(nodes), finished, now, nodeNames), ElectionScene.NONE);
         ClusterView view = new ClusterView(now, connection(nodes), nodes, groups, ReportedGroups.ofManager(living), newest.id(), alive,
             sides.lasting(), banners, List.of(), known, lastEvent, Sentences.of(lastEvent, names),
             heardMs < 0 ? -1 : Math.max(0, now - heardMs), rate.perSecond(), frame.eventsDropped(), frame.market(), power, accounts);

@@ -15,7 +15,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 
-/** One attempt to elect a leader: the events of one epoch, and their messages. */
+/** One attempt to elect a leader: the events of one epoch, and its part of the election's messages. */
 final class Attempt {
     /** Keeps the IDs of the messages of different attempts apart. */
     private static final long IDS_PER_ATTEMPT = 1_000_000;
@@ -31,12 +31,15 @@ final class Attempt {
      * Reads an attempt.
      *
      * @param events in causal order
+     * @param listed the election's one list of messages
      */
-    Attempt(long epoch, List<TraceEvent> events) {
+    Attempt(long epoch, List<TraceEvent> events, List<ElectionMessage> listed) {
         this.epoch = epoch;
         this.events = events;
         lastId = epoch * IDS_PER_ATTEMPT;
-        messages = ElectionMessage.in(events);
+        messages = listed.stream()
+                .filter(message -> message.epoch() == epoch && !message.isMissing())
+                .toList();
         Map<MessageKey, ElectionMessage> tokens = new HashMap<>();
         messages(Kind.TOKEN).forEach(token -> tokens.put(MessageKey.of(token.firstEvent()), token));
         events.forEach(event -> link(event, tokens));

@@ -8,7 +8,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
 
 /**
- * A finished election, with the summary that every screen shows.
+ * The one story of a finished election, which the result card, the replay, the Timeline and the handout all tell.
  *
  * @param account the facts, with times on the feed's clock
  * @param sentence the summary, ending with a full stop

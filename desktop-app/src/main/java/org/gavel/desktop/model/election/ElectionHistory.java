@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -106,7 +107,7 @@ public final class ElectionHistory implements ElectionSource {
         return new Election(
                 account,
                 PlainText.line(account.sentence(names)),
-                new ScriptWriter(evidence, names).steps(),
+                new ScriptWriter(evidence, Optional.of(account), names).steps(),
                 evidence.events(),
                 parties);
     }

@@ -44,6 +44,27 @@ public record ElectionScript(
         long formerEpoch,
         long endedMs,
         List<Step> steps) {
+    /** Returns this script with the steps of the election's story. */
+    ElectionScript toldBy(Election story) {
+        ElectionEvidence evidence = new ElectionEvidence(group, former, leader, story.events());
+        return new ElectionScript(
+                id,
+                group,
+                auctionId,
+                evidence.cause(),
+                evidence.isShutDown(),
+                former,
+                leader,
+                nominees,
+                candidates,
+                relays,
+                members,
+                nomination,
+                formerEpoch,
+                endedMs,
+                story.steps());
+    }
+
     public boolean isFinished() {
         return !leader.isNobody();
     }

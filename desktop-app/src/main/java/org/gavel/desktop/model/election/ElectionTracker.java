@@ -194,8 +194,9 @@ public final class ElectionTracker {
      * Takes in the statuses of a frame, after its events, and returns the scripts, oldest first.
      *
      * @param current the offices by group; one without a living member is left out
+     * @param finished the stories of the finished elections
      */
-    public List<ElectionScript> update(Map<Long, Office> current, long nowMs, Names names) {
+    public List<ElectionScript> update(Map<Long, Office> current, List<Election> finished, long nowMs, Names names) {
         for (long group : offices.keySet()) {
             if (!current.containsKey(group)) {
                 // The auction is over or the power is off, so no later leader succeeds this one.
@@ -206,7 +207,9 @@ public final class ElectionTracker {
         current.forEach((group, office) -> compare(group, offices.getOrDefault(group, Office.UNKNOWN), office, nowMs));
         offices = current;
         List.copyOf(elections).forEach(election -> settle(election, nowMs));
-        return elections.stream().map(election -> election.script(names)).toList();
+        return elections.stream()
+                .map(election -> election.script(finished, names))
+                .toList();
     }
 
     private void compare(long group, Office before, Office office, long nowMs) {

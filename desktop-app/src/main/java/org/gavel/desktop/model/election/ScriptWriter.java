@@ -14,6 +14,7 @@ import org.gavel.desktop.model.election.Flight.Span;
 import org.gavel.desktop.model.election.Step.Caption;
 import org.gavel.desktop.model.election.Step.Cast;
 import org.gavel.desktop.model.election.Step.TokenState;
+import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Names;
 import org.gavel.protocol.explain.ElectionMessage;
 import org.gavel.protocol.explain.ElectionMessages;
@@ -39,8 +40,8 @@ public final class ScriptWriter {
     private final Set<Uid> nominees = new HashSet<>();
     private List<TokenState> tokens = List.of();
 
-    /** Writes the steps. */
-    public ScriptWriter(ElectionEvidence evidence, Names names) {
+    /** Writes the steps. Once the election has an account, they show exactly the messages that it lists. */
+    public ScriptWriter(ElectionEvidence evidence, Optional<ElectionAccount> account, Names names) {
         this.evidence = evidence;
         captions = new Captions(evidence, names);
         events = ofWinnersSide(LogicalOrder.of(evidence.events().stream()
@@ -49,7 +50,8 @@ public final class ScriptWriter {
                 .toList()));
         events.stream().filter(event -> event.is(TraceKind.NOMINATED)).forEach(event -> nominees.add(event.node()));
         writeFailure();
-        List<Attempt> attempts = attempts();
+        List<Attempt> attempts =
+                attempts(account.map(known -> known.lcr().all()).orElseGet(() -> ElectionMessage.in(events)));
         for (int i = 0; i < attempts.size(); i++) {
             Attempt attempt = attempts.get(i);
             if (i > 0) {
@@ -113,7 +115,7 @@ public final class ScriptWriter {
         return ElectionMessages.ofSide(evidence.leader(), partners, all);
     }
 
-    private List<Attempt> attempts() {
+    private List<Attempt> attempts(List<ElectionMessage> messages) {
         TreeMap<Long, List<TraceEvent>> epochs = events.stream()
                 .filter(event -> event.protocol().equals("election"))
                 .collect(Collectors.groupingBy(TraceEvent::epoch, TreeMap::new, Collectors.toList()));
@@ -126,8 +128,8 @@ public final class ScriptWriter {
                 : by(evidence.leader(), TraceKind.NOMINATED)
                         .map(TraceEvent::epoch)
                         .orElse(epochs.lastKey());
-        Attempt decisive = new Attempt(last, epochs.get(last));
-        return first == last ? List.of(decisive) : List.of(new Attempt(first, epochs.get(first)), decisive);
+        Attempt decisive = new Attempt(last, epochs.get(last), messages);
+        return first == last ? List.of(decisive) : List.of(new Attempt(first, epochs.get(first), messages), decisive);
     }
 
     private void writeFailure() {
@@ -137,13 +139,15 @@ public final class ScriptWriter {
         // No node reports its own crash, so the step bears the time of the first sign of it.
         steps.add(
                 new Step("crash", Stage.CRASH, captions.failure(), READ_MS, beganMs, List.of(), List.of(), Cast.NONE));
-        if (!verdicts.isEmpty()) {
+        // A member may check on a leader that has stepped down, but that is not why the election is held.
+        if (!verdicts.isEmpty() && evidence.cause() != ElectionAccount.Cause.YIELDED) {
             List<TraceEvent> suspicions = verdicts.stream()
                     .filter(event -> event.is(TraceKind.SUSPECTED))
                     .toList();
             List<Uid> witnesses = (suspicions.isEmpty() ? verdicts : suspicions)
                     .stream().map(TraceEvent::node).distinct().toList();
-            Cast cast = new Cast(Set.of(), notes(witnesses, "suspects " + captions.name(evidence.former())), tokens);
+            String note = evidence.isShutDown() ? "is notified" : "suspects " + captions.name(evidence.former());
+            Cast cast = new Cast(Set.of(), notes(witnesses, note), tokens);
             add("suspected", Stage.SUSPECTED, captions.suspicion(witnesses), verdicts, List.of(), cast);
         }
     }
@@ -226,7 +230,7 @@ public final class ScriptWriter {
 
     private void writeLeader() {
         Uid leader = evidence.leader();
-        if (!steps.get(steps.size() - 1).key().endsWith("promised")) {
+        if (steps.get(steps.size() - 1).events().stream().noneMatch(event -> event.is(TraceKind.PROMISED))) {
             List<TraceEvent> promised = by(leader, TraceKind.PROMISED).stream().toList();
             Caption caption = promised.isEmpty() ? captions.unreported() : captions.promises(leader, List.of());
             add("promised", Stage.PROMISES, caption, promised, List.of(), nominated(leader, List.of()));
@@ -270,7 +274,8 @@ public final class ScriptWriter {
                 .mapToLong(TraceEvent::atMs)
                 .min()
                 .orElse(steps.get(steps.size() - 1).atMs());
-        long durationMs = key.endsWith("asked") || stage == Stage.LEADER ? SHORT_MS : READ_MS;
+        boolean isRequest = shown.stream().anyMatch(event -> event.is(TraceKind.CANDIDATE));
+        long durationMs = isRequest || stage == Stage.LEADER ? SHORT_MS : READ_MS;
         steps.add(new Step(key, stage, caption, durationMs, atMs, List.copyOf(shown), flights, cast));
     }
 }

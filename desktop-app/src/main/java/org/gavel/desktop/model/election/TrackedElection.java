@@ -3,6 +3,7 @@ package org.gavel.desktop.model.election;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.gavel.protocol.explain.ElectionAccount.Names;
@@ -11,7 +12,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 
-/** Collects the events of one election while it runs, and rewrites its script when they change. */
+/** Collects the events of one election while it runs, and rewrites its script until its story is known. */
 final class TrackedElection {
     /** Holds two average attempts among 100 nodes. Beyond it, the attempts that no script shows are dropped. */
     static final int EVENTS_MAX = 4_000;
@@ -31,6 +32,7 @@ final class TrackedElection {
     private long endedMs;
     private long activeMs;
     private ElectionScript script;
+    private Election story;
 
     TrackedElection(long id, long group, ElectionTracker.Term before, Set<Uid> members, long nowMs) {
         this.id = id;
@@ -140,11 +142,23 @@ final class TrackedElection {
         }
     }
 
-    ElectionScript script(Names names) {
+    /** Returns the script. Its steps are final once its story is among the finished elections. */
+    ElectionScript script(List<Election> finished, Names names) {
+        if (story == null && isFinished()) {
+            story = finished.stream().filter(this::isToldBy).findFirst().orElse(null);
+            script = story == null ? script : null;
+        }
         if (script == null) {
-            script = new ScriptWriter(new ElectionEvidence(group, former, leader, events), names)
+            script = new ScriptWriter(new ElectionEvidence(group, former, leader, events), Optional.empty(), names)
                     .script(id, auctionId, members, claimant, formerEpoch, endedMs);
+            script = story == null ? script : script.toldBy(story);
         }
         return script;
+    }
+
+    private boolean isToldBy(Election election) {
+        return election.account().log() == report.facts().log()
+                && election.account().epoch() == report.epoch()
+                && election.account().former().equals(former);
     }
 }

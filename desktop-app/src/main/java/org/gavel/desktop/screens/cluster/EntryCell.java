@@ -3,7 +3,6 @@ package org.gavel.desktop.screens.cluster;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.model.log.LogCell;
-import org.gavel.desktop.model.log.ReportedLog;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.EntrySummary;
@@ -82,14 +81,6 @@ record EntryCell(long index, String epoch, String text, int ticks, Look look, bo
         String tooltip = "Entry " + cell.index() + ", epoch " + cell.epoch() + ": " + words.full() + ". " + state
                 + (isHeard ? "." : ", as last seen.");
         return new EntryCell(cell.index(), cell.epoch(), words.brief(), 0, look, !isHeard, tooltip);
-    }
-
-    /** Returns the text of a cell in the panel, where the no-op that begins an epoch is called its start. */
-    static String brief(ReportedLog log, LogCell cell, MoneyFormat money, ClusterView view) {
-        boolean isNoOp = cell.summary() != null && cell.summary().kind().equals(EntryKind.EMPTY.word());
-        return isNoOp && log.beginsEpoch(cell)
-                ? "start"
-                : words(cell.summary(), money, view).brief();
     }
 
     static Words words(EntrySummary summary, MoneyFormat money, ClusterView view) {

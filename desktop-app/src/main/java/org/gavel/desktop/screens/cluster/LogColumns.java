@@ -7,7 +7,6 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.log.LogCell;
@@ -41,9 +40,9 @@ record LogColumns(List<Column> columns) {
      * Chooses as many of the last columns as fit into a row. The last bid and the entries that differ give way last.
      *
      * @param logs the copies, beginning with the most up-to-date one
-     * @param text words an entry of a log
+     * @param text words an entry
      */
-    static LogColumns of(List<ReportedLog> logs, long to, BiFunction<ReportedLog, LogCell, String> text) {
+    static LogColumns of(List<ReportedLog> logs, long to, Function<LogCell, String> text) {
         ReportedLog reference = logs.get(0);
         NavigableSet<Long> kept = new TreeSet<>();
         NavigableMap<Long, Double> widths = new TreeMap<>();
@@ -93,15 +92,14 @@ record LogColumns(List<Column> columns) {
                 || cell.summary().equals(EntrySummary.REJECTED) && cell.index() > last - REJECTED_WITHIN;
     }
 
-    private static double widthEm(long index, List<ReportedLog> logs, BiFunction<ReportedLog, LogCell, String> text) {
+    private static double widthEm(long index, List<ReportedLog> logs, Function<LogCell, String> text) {
         int chars = Long.toString(index).length() - 1;
         for (ReportedLog log : logs) {
             LogCell cell = log.cells().get(index);
             if (cell != null) {
                 chars = Math.max(
                         chars,
-                        cell.epoch().length()
-                                + Math.max(2, text.apply(log, cell).length()));
+                        cell.epoch().length() + Math.max(2, text.apply(cell).length()));
             }
         }
         return chars * CHAR_EM + PADDING_EM;

@@ -180,9 +180,8 @@ record VotesModel(
         return logs.isEmpty()
                 ? LogColumns.NONE
                 : LogColumns.of(
-                        logs,
-                        Math.max(last, logs.get(0).last()),
-                        (log, cell) -> EntryCell.brief(log, cell, money, view));
+                        logs, Math.max(last, logs.get(0).last()), cell -> EntryCell.words(cell.summary(), money, view)
+                                .brief());
     }
 
     // ---------------------------------------------------------------- words
@@ -202,7 +201,7 @@ record VotesModel(
                         sentences.putIfAbsent(
                                 cell.index(),
                                 "Entry " + cell.index() + " differs: " + name + "'s "
-                                        + (isBid ? EntryCell.brief(log, cell, money, view) : "entry")
+                                        + (isBid ? money.format(cell.summary().cents()) : "entry")
                                         + (isRuledOut
                                                 ? " was never committed."
                                                 : " is from epoch " + cell.epoch() + "."));
@@ -210,10 +209,6 @@ record VotesModel(
             newer.add(log);
         });
         return sentences.values().stream().findFirst();
-    }
-
-    private static EntryCell cell(ReportedLog log, LogCell cell, boolean isHeard, MoneyFormat money, ClusterView view) {
-        return EntryCell.of(cell, isHeard, money, view).withText(EntryCell.brief(log, cell, money, view));
     }
 
     private static Row row(DeposedLeader leader, LogColumns columns, ClusterView view, MoneyFormat money) {
@@ -227,7 +222,7 @@ record VotesModel(
                         + leader.log().epoch(),
                 VoteCount.Tone.PAUSED.styleClass(),
                 columns,
-                columns.cells(log, isHeard, cell -> cell(log, cell, isHeard, money, view)),
+                columns.cells(log, isHeard, cell -> EntryCell.of(cell, isHeard, money, view)),
                 "");
     }
 
@@ -236,7 +231,7 @@ record VotesModel(
         boolean isHeard = member.presence().isHeard();
         ReportedLog log = log(member);
         List<EntryCell> cells = columns.cells(log, isHeard, cell -> {
-            EntryCell shown = cell(log, cell, isHeard, money, view);
+            EntryCell shown = EntryCell.of(cell, isHeard, money, view);
             boolean isRuledOut = cell.state() == LogCell.State.HELD
                     && account.members().stream().anyMatch(other -> log(other).rulesOut(cell));
             return isRuledOut ? shown.superseded() : shown;

@@ -340,7 +340,7 @@ final class Projection {
                 headline,
                 script.auctionId(),
                 notes,
-                stage == Stage.SUSPECTED ? script.former() : Uid.NOBODY,
+                stage == Stage.SUSPECTED && !script.shutDown() ? script.former() : Uid.NOBODY,
                 !caughtUp,
                 way.legs());
     }

@@ -83,12 +83,12 @@ record ResultModel(
         List<Phase> phases = new ArrayList<>();
         if (account.hasSuspicionPhase()) {
             phases.add(new Phase(
-                    "Suspicion",
+                    account.firstPhase(),
                     time.suspicionMs(),
                     time.suspicion(),
                     "suspicion",
-                    "From the first doubt about " + former + " until " + leader
-                            + " sent or received its first token."));
+                    (account.isVoluntary() ? "From the notice of " : "From the first doubt about ") + former + " until "
+                            + leader + " sent or received its first token."));
         }
         if (!account.candidates().isEmpty()) {
             phases.add(new Phase(

@@ -36,30 +36,15 @@ record StepModel(
                 .map(duration -> "Slowed down: it took " + duration)
                 .orElse(playback.isStalled() ? "Not finished" : "Slowed down");
         return new StepModel(
-                Arrays.stream(Stage.values()).map(stage -> name(stage, script)).toList(),
+                Arrays.stream(Stage.values())
+                        .map(stage -> stage.title(script.cause(), script.shutDown(), script.isOfRing()))
+                        .toList(),
                 playback.step().stage(),
                 playback.stageProgress(),
                 playback.isStalled() ? stalled(playback) : playback.step().caption(),
                 timing,
                 playback.index() > 0,
                 playback.hasNext() || script.isFinished());
-    }
-
-    private static String name(Stage stage, ElectionScript script) {
-        return switch (stage) {
-            case CRASH ->
-                switch (script.cause()) {
-                    case ENDED -> script.shutDown() ? "Shutdown" : "Crash";
-                    case FIRST -> "Start";
-                    case YIELDED -> "Handover";
-                    case SILENT, UNKNOWN, ITSELF -> "Failure";
-                };
-            case SUSPECTED -> "Suspected";
-            case TOKENS -> "Tokens";
-            case NOMINATED -> "Nominated";
-            case PROMISES -> "Promises";
-            case LEADER -> "New " + script.office();
-        };
     }
 
     private static Caption stalled(Playback playback) {

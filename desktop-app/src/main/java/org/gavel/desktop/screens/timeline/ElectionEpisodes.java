@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.gavel.desktop.model.election.Election;
+import org.gavel.desktop.model.election.Stage;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionMessage;
 import org.gavel.protocol.link.Links;
@@ -19,8 +20,6 @@ final class ElectionEpisodes {
     private static final long AFTER_MS = 400;
     /** The app may notice a crash this long before the first node does. */
     private static final long BEFORE_MS = 2_500;
-
-    private static final List<String> PHASES = List.of("Crash", "Suspected", "Tokens", "Nominated", "Promises");
 
     private ElectionEpisodes() {}
 
@@ -118,45 +117,43 @@ final class ElectionEpisodes {
      */
     private static List<Episode.Phase> phases(List<TimelineEntry> entries, ElectionAccount account) {
         List<Episode.Phase> phases = new ArrayList<>();
-        int reached = -1;
+        Stage reached = null;
         for (TimelineEntry entry : entries) {
-            int phase = phase(entry, account);
-            if (phase > reached) {
-                reached = phase;
-                phases.add(new Episode.Phase(name(phase, entry, account), entry));
+            Stage stage = stage(entry, account);
+            if (stage != null && (reached == null || stage.compareTo(reached) > 0)) {
+                reached = stage;
+                phases.add(new Episode.Phase(name(stage, entry, account), entry));
             }
         }
         return phases;
     }
 
-    /** Returns an index into {@link #PHASES}, its size for the new leader, or -1. Failed rounds count as tokens. */
-    private static int phase(TimelineEntry entry, ElectionAccount account) {
+    /** Returns the stage that the entry may begin, or null. Failed rounds count as tokens. */
+    private static Stage stage(TimelineEntry entry, ElectionAccount account) {
         TraceEvent event = entry.event();
         boolean ofWinner = event.node().equals(account.leader())
                 && (event.epoch() == account.epoch() || event.group() == Links.NODE_GROUP);
         if (Outages.isEnd(entry)) {
-            return 0;
+            return Stage.CRASH;
         } else if (event.protocol().equals("heartbeat")) {
-            return 1;
+            return Stage.SUSPECTED;
         } else if (ofWinner && event.is(TraceKind.NOMINATED)) {
-            return 3;
+            return Stage.NOMINATED;
         } else if (ofWinner && event.is(TraceKind.CANDIDATE)) {
-            return 4;
+            return Stage.PROMISES;
         } else if (ofWinner && event.is(TraceKind.SERVING)) {
-            return PHASES.size();
+            return Stage.LEADER;
         }
-        return Way.of(event) == Way.TOKEN ? 2 : -1;
+        return Way.of(event) == Way.TOKEN ? Stage.TOKENS : null;
     }
 
-    private static String name(int phase, TimelineEntry first, ElectionAccount account) {
-        if (phase == PHASES.size()) {
-            return account.isOfRing() ? "New manager" : "New auctioneer";
-        }
+    private static String name(Stage stage, TimelineEntry first, ElectionAccount account) {
         return switch (first.event().type()) {
+            case CRASHED -> "Crash";
             case SHUT_DOWN -> "Shutdown";
             case POWER_OFF -> "Power cut";
             case SILENT -> "Silence";
-            default -> PHASES.get(phase);
+            default -> stage.title(account.cause(), account.shutDown(), account.isOfRing());
         };
     }
 

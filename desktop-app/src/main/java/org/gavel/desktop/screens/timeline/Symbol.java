@@ -31,7 +31,7 @@ enum Symbol {
             return event.group() == Links.RING_GROUP ? MANAGER : AUCTIONEER;
         }
         return switch (event.type()) {
-            case SUSPECTED -> SUSPICION;
+            case SUSPECTED -> event.isShutdownNotice() ? DOT : SUSPICION;
             case TOKEN_SWALLOWED -> DISCARD;
             case NOMINATED -> NOMINATION;
             case CANDIDATE, PROMISED, FENCED, TAKE_OVER_FAILED, CORRUPTION -> DOT;

@@ -89,6 +89,9 @@ final class Wording {
     /** Tokens keep their IDs, because the IDs are what the nodes compare. */
     private String compose(TimelineEntry entry) {
         TraceEvent event = entry.event();
+        if (event.is(TraceKind.SUSPECTED) && event.isShutdownNotice()) {
+            return "Learned that " + name(event.subject()) + " is shutting down.";
+        }
         if (Way.of(event) == Way.TOKEN && !event.subject().isNobody()) {
             String id = event.subject().shortForm();
             String peer = name(event.peer());

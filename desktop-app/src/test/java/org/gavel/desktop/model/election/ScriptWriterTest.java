@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.gavel.desktop.model.election.Flight.Fate;
@@ -92,6 +93,7 @@ class ScriptWriterTest {
                                 EMBER,
                                 leader,
                                 events.stream().map(new EarlierEvents()::next).toList()),
+                        Optional.empty(),
                         names)
                 .steps();
     }

@@ -48,7 +48,7 @@ class LogsAfterFailoversTest {
         assertThat(model.rows()).hasSize(4).allSatisfy(row -> assertThat(row.cells())
                 .filteredOn(cell -> cell.ticks() == 0)
                 .extracting(cell -> cell.epoch() + " " + cell.text())
-                .endsWith("1 €50", "2 start", "3 start"));
+                .endsWith("1 €50", "2 no-op", "3 no-op"));
     }
 
     @Test

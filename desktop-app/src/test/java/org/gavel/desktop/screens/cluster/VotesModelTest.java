@@ -108,7 +108,7 @@ class VotesModelTest {
                 GroupState.SERVING, true, member("fig", Vote.VOTES, NodePresence.RESPONDING, 4, noOp, BID, noOp, noOp));
         assertThat(model.rows().get(0).cells())
                 .extracting(EntryCell::text, EntryCell::ticks)
-                .containsExactly(tuple("start", 0), tuple("€45", 0), tuple("", 2));
+                .containsExactly(tuple("no-op", 0), tuple("€45", 0), tuple("", 2));
     }
 
     @Test

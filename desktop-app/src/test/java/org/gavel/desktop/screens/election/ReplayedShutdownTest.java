@@ -8,6 +8,7 @@ import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the replay of an election tells a shutdown from a crash. */
@@ -25,7 +26,19 @@ class ReplayedShutdownTest {
         StepModel first = firstStepAfter(SimulatedNode::terminate);
 
         assertThat(first.caption().headline()).endsWith("shuts down");
-        assertThat(first.stages()).startsWith("Shutdown");
+        assertThat(first.stages()).startsWith("Shutdown", "Notified");
+    }
+
+    @Test
+    void shouldSuspectNobodyInAHandover() {
+        try (SteppedCluster cluster = new SteppedCluster(3, 7)) {
+            cluster.run(world -> world.startNode(new Uid(-1)));
+            goToFirstStep(cluster);
+            ElectionPlayer player = cluster.player();
+            assertThat(StepModel.of(player.current().orElseThrow(), player.latest(), false)
+                            .stages())
+                    .startsWith("Handover", "Notified");
+        }
     }
 
     @Test

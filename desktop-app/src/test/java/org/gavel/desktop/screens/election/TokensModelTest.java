@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.election.ElectionEvidence;
@@ -29,7 +30,9 @@ class TokensModelTest {
 
     private static TokensModel cardAfter(TraceEvent... events) {
         List<Step> steps = new ScriptWriter(
-                        new ElectionEvidence(GROUP, Uid.NOBODY, Uid.NOBODY, List.of(events)), new NodeNameIndex())
+                        new ElectionEvidence(GROUP, Uid.NOBODY, Uid.NOBODY, List.of(events)),
+                        Optional.empty(),
+                        new NodeNameIndex())
                 .steps();
         Set<Uid> none = Set.of();
         Playback playback = new Playback(new ElectionScript(

@@ -136,7 +136,7 @@ class StepExercisesTest {
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(cells));
         assertThat(stale.epoch()).isEqualTo(1);
-        assertThat(cells).contains(new DrawnCell(followers.get(2).name(), stale.index(), 2, "start"));
+        assertThat(cells).contains(new DrawnCell(followers.get(2).name(), stale.index(), 2, "no-op"));
         assertThat(text("vote-reason"))
                 .startsWith("Entry " + stale.index() + " differs: " + holder + "'s €55 is from epoch 1.");
         select("Prepare.*, on hold");

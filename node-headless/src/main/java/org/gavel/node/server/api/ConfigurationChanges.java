@@ -1,10 +1,8 @@
 package org.gavel.node.server.api;
 
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.replication.Configuration;
@@ -19,24 +17,18 @@ import org.gavel.protocol.wire.MalformedException;
  * @param members reads the members from a configuration's payload
  */
 record ConfigurationChanges(Function<String, List<NodeRef>> members) {
-    /** The previous configuration is sought this far back, so that a request cannot hold up the node. */
-    private static final int READ_MAX = 1_024;
-
     private static final int NAMES_MAX = 3;
 
-    /** Returns the changes, or the members and voters if the previous configuration is out of reach. */
+    /** Returns the changes, or the members and voters of the first configuration. */
     List<String> of(ReplicatedGroup log, LogEntry entry) {
-        Optional<LogEntry> previous = LongStream.rangeClosed(1, READ_MAX)
-                .mapToObj(back -> log.entry(entry.index() - back))
-                .filter(other -> other != null && other.kind() == LogEntry.Kind.CONFIG)
-                .findFirst();
+        Configuration previous = log.configurationBefore(entry);
         try {
             Configuration after = Configuration.of(entry);
-            return (previous.isEmpty()
+            return (previous == null
                             ? Stream.concat(
                                     clause(members.apply(after.payload()), "is the member", "are the members"),
                                     clause(voters(after), "is the voter", "are the voters"))
-                            : between(Configuration.of(previous.get()), after))
+                            : between(previous, after))
                     .toList();
         } catch (MalformedException e) {
             return List.of();

@@ -19,14 +19,12 @@ final class EntrySummaries {
     /** The key is the entry's checksum, which covers the whole log up to it and so determines its outcome. */
     private final Map<Long, EntrySummary> known = BoundedCollections.map(REMEMBERED_MAX);
 
-    private final RingEntries ring = new RingEntries();
-
     EntrySummary ofRing(ReplicatedGroup log, LogEntry entry) {
         return switch (entry.kind()) {
             case EMPTY -> named(EntryKind.EMPTY);
             case CONFIG ->
                 known.computeIfAbsent(
-                        entry.checksum(), key -> ring.change(log, entry).orElse(named(EntryKind.CONFIG)));
+                        entry.checksum(), key -> RingEntries.change(log, entry).orElse(named(EntryKind.CONFIG)));
             case COMMAND ->
                 entry.index() <= log.committedIndex()
                         ? known.computeIfAbsent(

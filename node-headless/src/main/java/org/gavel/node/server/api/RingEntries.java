@@ -1,12 +1,10 @@
 package org.gavel.node.server.api;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.gavel.node.server.state.command.RingOutcome;
-import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.membership.ViewPayload;
@@ -18,10 +16,7 @@ import org.gavel.protocol.wire.MalformedException;
 
 /** Finds the joins, evictions and starts among the entries of the ring's log. */
 final class RingEntries {
-    /** Each view is compared with the one before it and the one after it. */
-    private static final int VIEWS_MAX = 4;
-
-    private final Map<Long, Optional<List<NodeRef>>> views = BoundedCollections.map(VIEWS_MAX);
+    private RingEntries() {}
 
     static EntrySummary ofOutcome(byte[] json) {
         try {
@@ -34,15 +29,17 @@ final class RingEntries {
         }
     }
 
-    /** Returns nothing if the configuration keeps the members, or the log no longer has the one before it. */
-    Optional<EntrySummary> change(ReplicatedGroup log, LogEntry entry) {
-        LogEntry previous = log.entry(entry.index() - 1);
-        while (previous != null && previous.kind() != LogEntry.Kind.CONFIG) {
-            previous = log.entry(previous.index() - 1);
+    /** Returns nothing if the configuration keeps the members. Every replica that has the entry gives one answer. */
+    static Optional<EntrySummary> change(ReplicatedGroup log, LogEntry entry) {
+        Configuration previous = log.configurationBefore(entry);
+        List<NodeRef> before = previous == null ? List.of() : members(previous.payload());
+        try {
+            List<NodeRef> after = ViewPayload.in(entry).nodes();
+            return difference(EntrySummary.ADMIT, after, before)
+                    .or(() -> difference(EntrySummary.EVICT, before, after));
+        } catch (MalformedException e) {
+            return Optional.empty();
         }
-        return Optional.ofNullable(previous).flatMap(this::members).flatMap(before -> members(entry)
-                .flatMap(after -> difference(EntrySummary.ADMIT, after, before)
-                        .or(() -> difference(EntrySummary.EVICT, before, after))));
     }
 
     private static Optional<EntrySummary> difference(String kind, List<NodeRef> these, List<NodeRef> without) {
@@ -62,16 +59,5 @@ final class RingEntries {
         } catch (MalformedException e) {
             return List.of();
         }
-    }
-
-    private Optional<List<NodeRef>> members(LogEntry entry) {
-        return views.computeIfAbsent(entry.checksum(), key -> {
-            try {
-                return Optional.of(
-                        ViewPayload.read(Configuration.of(entry).payload()).nodes());
-            } catch (MalformedException e) {
-                return Optional.empty();
-            }
-        });
     }
 }

@@ -192,6 +192,16 @@ public record ElectionAccount(
         return cause.isFailure() || time.suspicionMs() > 0;
     }
 
+    /** Returns whether the previous leader gave notice, so that nobody had to suspect it. */
+    public boolean isVoluntary() {
+        return shutDown || cause == Cause.YIELDED;
+    }
+
+    /** Returns the title of the phase before the election. */
+    public String firstPhase() {
+        return isVoluntary() ? "Notice" : "Suspicion";
+    }
+
     /** Returns why this candidate won, or an empty string if there was no election. */
     public String why() {
         if (candidates.isEmpty()) {

@@ -89,6 +89,7 @@ final class Replica implements EntrySource {
         }
         if (base != null) {
             configurations.reset(base);
+            log.beginWith(base);
             keep(presentImage());
         }
         storePromise(() -> { });
@@ -375,6 +376,7 @@ final class Replica implements EntrySource {
         machine.restore(image.machine());
         sessions.decode(image.sessions());
         log.reset(image.index(), image.epoch(), image.checksum(), image.timeMs());
+        log.beginWith(image.configuration());
         configurations.reset(image.configuration());
         commitIndex = image.index();
         if (announce) {

@@ -1,6 +1,7 @@
 package org.gavel.protocol.replication;
 
 import org.gavel.protocol.wire.LogEntry;
+import org.gavel.protocol.wire.MalformedException;
 
 /**
  * The entries behind a base (the index of a snapshot, or 0), each with its outcome once applied, in a ring buffer that grows by doubling. It knows
@@ -17,6 +18,8 @@ final class ReplicaLog {
     private long baseEpoch;
     private long baseChecksum;
     private long baseTimeMs;
+    /** The configuration at the base; null while there is none, or if its entry was malformed. */
+    private Configuration baseConfiguration;
     private long last;
     private long longBytes;
 
@@ -73,6 +76,25 @@ final class ReplicaLog {
         return index == base ? baseTimeMs : entry(index).timeMs();
     }
 
+    /** Returns the last configuration up to an index from the base on, or null if there is none. */
+    Configuration configurationAt(long index) {
+        for (long i = index; i > base; i--) {
+            if (entry(i).kind() == LogEntry.Kind.CONFIG) {
+                try {
+                    return Configuration.of(entry(i));
+                } catch (MalformedException e) {
+                    return null;
+                }
+            }
+        }
+        return baseConfiguration;
+    }
+
+    /** Sets the configuration that precedes the first entry. */
+    void beginWith(Configuration configuration) {
+        baseConfiguration = configuration;
+    }
+
     /** Adds the entry behind the last. */
     void append(LogEntry entry) {
         if (entry.index() != last + 1) {
@@ -102,6 +124,7 @@ final class ReplicaLog {
         long epoch = epochAt(index);
         long checksum = checksumAt(index);
         long time = timeAt(index);
+        baseConfiguration = configurationAt(index);
         while (base < index) {
             longBytes -= longBytes(entry(base + 1));
             base++;

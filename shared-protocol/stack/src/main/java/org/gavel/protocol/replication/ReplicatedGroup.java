@@ -414,6 +414,11 @@ public final class ReplicatedGroup implements EntrySource {
         return replica.configurations().committed();
     }
 
+    /** Returns the configuration that precedes an entry of the log, even if a snapshot has replaced it, or null. */
+    public Configuration configurationBefore(LogEntry entry) {
+        return replica.log().configurationAt(entry.index() - 1);
+    }
+
     /** Returns the last configuration in the log, committed or not, or null. */
     public Configuration latestConfiguration() {
         return replica.configurations().latest();
