@@ -13,6 +13,8 @@ import org.gavel.desktop.model.preferences.Preferences;
  */
 final class FontSize {
     private static final int BESIDE_THE_RING_PX = 18;
+    /** An audience needs at least this size, if the screen has room for it. */
+    private static final int PRESENTING_PX = 21;
     /** Every screen fits into this width and height, in multiples of the font size, without the rail and the bars. */
     private static final double WIDTH_EM = 48;
 
@@ -42,7 +44,7 @@ final class FontSize {
 
     static int fitting(int wanted, double width, double height, boolean presenting) {
         int maxPx = presenting ? (int) Math.min(width / WIDTH_EM, height / HEIGHT_EM) : 0;
-        return Math.min(wanted, Math.max(BESIDE_THE_RING_PX, maxPx));
+        return Math.min(presenting ? Math.max(wanted, PRESENTING_PX) : wanted, Math.max(BESIDE_THE_RING_PX, maxPx));
     }
 
     /** Returns how many times larger than usual the text beside the ring is. It is at least 1. */

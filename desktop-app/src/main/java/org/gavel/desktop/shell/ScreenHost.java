@@ -83,7 +83,7 @@ abstract class ScreenHost implements Desk {
     private void updateBars() {
         if (inFront != null) {
             bars.hideSimulation(inFront.controlsSimulation());
-            bars.show(inFront.id(), view.get(), inFront.onShow(view.get()));
+            bars.show(inFront.id(), view.get());
             loading.update(inFront.id(), event(), view.get());
         }
     }

@@ -44,6 +44,9 @@ public interface BidPanel {
     /** Returns whether the auction has accepted a bid of the user. */
     boolean hasBid(String auctionId);
 
+    /** Returns how many bids the user has sent from this card or from the Auctions screen. */
+    long sent();
+
     /** Bids the minimum, with the same safeguards as the card's button. */
     void bidMinimum();
 

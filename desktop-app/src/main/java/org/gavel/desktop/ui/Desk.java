@@ -131,6 +131,7 @@ public interface Desk {
     /** Notes a fault under the present time once its command has succeeded, and returns the command. */
     default <T> CompletableFuture<T> noteFault(String text, CompletableFuture<T> command) {
         long atMs = view().get().nowMs();
+        userFaults().onRequested();
         command.thenRunAsync(() -> userFaults().add(atMs, text), ui());
         return command;
     }

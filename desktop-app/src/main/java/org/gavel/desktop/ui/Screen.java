@@ -57,11 +57,6 @@ public interface Screen {
     /** Ends what runs for this screen; the window closes. */
     default void close() { }
 
-    /** Returns the cluster as this screen shows it, which lags behind while an election is played. */
-    default ClusterView onShow(ClusterView live) {
-        return live;
-    }
-
     /** Returns whether the screen shows its own controls for the simulation, which replace the bar. */
     default boolean controlsSimulation() {
         return false;

@@ -83,7 +83,11 @@ final class Tour {
 
     /** Kills the auctioneer, and lets the clock run so that the election is played. */
     void killAuctioneer() {
-        studio.app().feed().nodes().kill(group().active()).join();
+        TestWindow.call(() -> studio.app()
+                        .noteFault(
+                                "You killed " + studio.view().nameOf(group().active()),
+                                studio.app().feed().nodes().kill(group().active())))
+                .join();
         studio.play(true);
     }
 

@@ -14,7 +14,7 @@ class FontSizeTest {
         "40, 1280, 720, true, 22",
         "40, 1920, 1080, false, 18",
         "40, 1000, 700, false, 18",
-        "14, 1920, 1080, true, 14",
+        "14, 1920, 1080, true, 21",
         "18, 800, 560, false, 18"
     })
     void shouldLimitTheFontSizeExceptWhenPresenting(int wanted, double width, double height, boolean audience, int px) {

@@ -18,7 +18,7 @@ class HeaderTest {
 
     @Test
     void shouldClaimNothingBeforeANodeHasReported() {
-        Header header = Header.of(feed, ClusterView.EMPTY, ClusterView.EMPTY);
+        Header header = Header.of(feed, ClusterView.EMPTY);
         assertThat(header.status()).isEqualTo("Searching");
         assertThat(header.nodes()).isEmpty();
         assertThat(header.manager().text()).isEmpty();
@@ -27,11 +27,11 @@ class HeaderTest {
     @Test
     void shouldNotCallALostClusterLive() {
         ClusterView live = model.absorb(feed.take());
-        assertThat(Header.of(feed, live, live).status()).isEqualTo("Live");
+        assertThat(Header.of(feed, live).status()).isEqualTo("Live");
         assertThat(Header.details(feed, live)).contains(feed.place(), "Membership view 1.1", "0 dropped");
 
         feed.pass(60_000);
-        Header lost = Header.of(feed, model.absorb(feed.take()), model.absorb(feed.take()));
+        Header lost = Header.of(feed, model.absorb(feed.take()));
         assertThat(lost.status()).isEqualTo("No connection");
         assertThat(lost.nodes()).isEqualTo("0 of 3 nodes responding");
         assertThat(lost.manager().agreement()).isNotEqualTo(Header.Agreement.AGREED);
@@ -44,7 +44,7 @@ class HeaderTest {
         feed.lose(Statuses.member(1, 3), "it is silent");
         feed.say(Statuses.with(Statuses.member(2, 3), "idle", "", List.of(), true));
 
-        Header header = Header.of(feed, model.absorb(feed.take()), model.absorb(feed.take()));
+        Header header = Header.of(feed, model.absorb(feed.take()));
 
         assertThat(header.status()).as("the two silent nodes may be a quorum").isEqualTo("Out of reach");
         assertThat(header.nodes()).isEqualTo("1 of 3 nodes responding");

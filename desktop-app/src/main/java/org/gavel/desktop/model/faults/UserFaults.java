@@ -13,6 +13,16 @@ public final class UserFaults {
     public record Fault(long atMs, String text) {}
 
     private final Deque<Fault> faults = new ArrayDeque<>();
+    private long requests;
+
+    /** Counts a request, which may still fail. */
+    public void onRequested() {
+        requests++;
+    }
+
+    public long requests() {
+        return requests;
+    }
 
     public void add(long atMs, String text) {
         if (faults.size() == FAULTS_MAX) {

@@ -2,7 +2,6 @@ package org.gavel.desktop.screens.auctions;
 
 import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Badge;
 import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.screens.bidform.ItemView;
@@ -15,7 +14,7 @@ import org.gavel.desktop.screens.sale.SaleNotification;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.client.UnconfirmedBids;
+import org.gavel.protocol.client.status.GroupState;
 import org.gavel.protocol.monitor.AccountWords;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.text.PlainText;
@@ -50,6 +49,26 @@ final class AuctionViews {
                 status(row),
                 listing(row));
         return row.outOfReach() ? item.outOfReach() : item;
+    }
+
+    /** Adds the node that leads the auction now, because the ring beside the card may be showing the past. */
+    static ItemView withAuctioneer(ItemView item, BoardEntry entry, ClusterView view) {
+        ItemView.About about = item.about();
+        String label = view.accounts()
+                .auction(entry.info())
+                .filter(account -> account.state() == GroupState.SERVING
+                        && !account.leader().isNobody()
+                        && !entry.isOver())
+                .map(account -> about.label() + " · led by " + view.nameOf(account.leader()))
+                .orElse(about.label());
+        return new ItemView(
+                item.key(),
+                new ItemView.About(label, about.title(), about.description(), about.photo(), about.sample()),
+                item.price(),
+                item.clock(),
+                item.badge(),
+                item.status(),
+                item.listing());
     }
 
     /** Returns what a recording knows of an auction, which is only its ID. */
@@ -160,7 +179,7 @@ final class AuctionViews {
                 row.mine().isHighBidder(),
                 row.belowReserve(),
                 closedWhy(entry, readOnly, view),
-                delayed ? delayMessage(entry, view) : "",
+                delayed ? delay(entry, view) : BidStanding.Delay.NONE,
                 row.money(),
                 options(row, entry.sale()),
                 0);
@@ -203,30 +222,8 @@ final class AuctionViews {
     }
 
     /** Explains a delay in a bidder's terms. The protocol's own notice appears beside the auction's state. */
-    static String delayMessage(BoardEntry entry, ClusterView view) {
-        return (PlainText.line(unconfirmed(entry, view)) + " " + causeOfDelay(entry, view)).strip();
-    }
-
-    /** After a power cut, the app may have been told of more committed bids than the surviving replicas know. */
-    private static String unconfirmed(BoardEntry entry, ClusterView view) {
-        AuctionInfo info = entry.info();
-        UnconfirmedBids stored =
-                info.nodes().copies() == null ? null : info.nodes().copies().unconfirmed();
-        long shown = Math.max(entry.row().bids(), info.bidding().bids());
-        if (stored == null || info.bidding().bids() + stored.bids() <= shown) {
-            return "";
-        }
-        String currency = stored.currency().isEmpty()
-                ? MoneyFormat.of(view, info.auctionId()).currency()
-                : stored.currency();
-        return new UnconfirmedBids(
-                        info.bidding().bids() + stored.bids() - shown,
-                        stored.amountCents(),
-                        stored.bidder(),
-                        stored.bidderId(),
-                        stored.lot(),
-                        currency)
-                .sentence(shown, entry.sale().userId());
+    static BidStanding.Delay delay(BoardEntry entry, ClusterView view) {
+        return new BidStanding.Delay(entry.stored().sentence(entry, view), causeOfDelay(entry, view));
     }
 
     private static String causeOfDelay(BoardEntry entry, ClusterView view) {

@@ -18,6 +18,7 @@ import org.gavel.protocol.text.Names;
 final class BoardEntry {
     private final SaleModel sale;
     private final Countdown clock = new Countdown();
+    private final StoredBids stored = new StoredBids();
     private AuctionInfo info;
     private AuctionRow row;
     /** The item as the catalogue listed it, or null. */
@@ -102,6 +103,9 @@ final class BoardEntry {
         if (!info.isSale() && !followedAfterEnd && before != null && before.mine() != row.mine()) {
             AuctionViews.notification(row).ifPresent(notifications);
         }
+        if (!info.isSale()) {
+            stored.update(info, row, sale, view.nowMs()).ifPresent(notifications);
+        }
         return row;
     }
 
@@ -145,6 +149,10 @@ final class BoardEntry {
 
     AuctionInfo info() {
         return info;
+    }
+
+    StoredBids stored() {
+        return stored;
     }
 
     AuctionRow row() {

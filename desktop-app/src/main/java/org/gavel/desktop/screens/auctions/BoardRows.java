@@ -192,6 +192,9 @@ final class BoardRows {
                     ? Mine.WON
                     : !hasBid ? Mine.NOTHING : !sold ? Mine.NOBODYS : newer ? Mine.LOST : Mine.JOINED;
         }
+        if (leads && newer && StoredBids.hasRival(info, single, row.lot().bids())) {
+            return Mine.UNKNOWN;
+        }
         if (leads) {
             return !newer ? Mine.JOINED : row.mine().isHighBidder() ? row.mine() : Mine.LEADING;
         }

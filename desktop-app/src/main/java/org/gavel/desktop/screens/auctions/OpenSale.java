@@ -191,8 +191,9 @@ final class OpenSale {
             page.show(
                     auctions.sale(opened),
                     explained
-                            ? AuctionViews.delayMessage(
-                                    auctions.entry(opened), desk.view().get())
+                            ? AuctionViews.delay(
+                                            auctions.entry(opened), desk.view().get())
+                                    .message()
                             : "");
         }
     }

@@ -81,7 +81,10 @@ final class RingBidPanel implements BidPanel {
                             : "Start one to see nodes leave the idle pool and store its bids.");
         } else {
             card.show(
-                    AuctionViews.item(auctions.entry(selected), photos),
+                    AuctionViews.withAuctioneer(
+                            AuctionViews.item(auctions.entry(selected), photos),
+                            auctions.entry(selected),
+                            desk.view().get()),
                     !row.isOver() && !row.sale(),
                     !desk.preferences().get().reducedMotion());
         }
@@ -127,7 +130,7 @@ final class RingBidPanel implements BidPanel {
             return List.of();
         }
         MoneyFormat money = auctions.entry(id).row().money();
-        return auctions.sale(id).arrivals().newestFirst(money);
+        return auctions.sale(id).arrivals().newestFirst(money, auctions.sale(id)::nameOf);
     }
 
     @Override
@@ -140,6 +143,11 @@ final class RingBidPanel implements BidPanel {
     @Override
     public void startSample() {
         starting.startSample(onStarted);
+    }
+
+    @Override
+    public long sent() {
+        return bidding.sent();
     }
 
     @Override

@@ -154,6 +154,12 @@ public final class BidForm extends VBox {
     private void setUpQuestion(Consumer<Boolean> onAnswer) {
         no.setOnAction(event -> onAnswer.accept(false));
         yes.setOnAction(event -> onAnswer.accept(true));
+        amount.addEventHandler(KeyEvent.KEY_PRESSED, event -> {
+            if (event.getCode() == KeyCode.ESCAPE) {
+                event.consume();
+                requestFocus(); // The letters are then the screen's keys again.
+            }
+        });
         question.addEventFilter(KeyEvent.ANY, event -> {
             ignoreEnter(event);
             if (event.getCode() == KeyCode.ESCAPE && event.getEventType() == KeyEvent.KEY_PRESSED) {

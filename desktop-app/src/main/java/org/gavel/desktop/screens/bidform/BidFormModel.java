@@ -322,7 +322,12 @@ public final class BidFormModel {
         offer = next;
         Optional<BidConfirmation> needed = isCounting()
                 ? Optional.of(BidConfirmation.beforePurchase(count, next.cents(), standing.money()::format))
-                : BidConfirmation.before(next.kind(), next.cents(), standing.quote(), standing.money()::format);
+                : next.kind() == BidKind.BID
+                                && standing.quote().leads()
+                                && !standing.delay().message().isEmpty()
+                        ? Optional.of(BidConfirmation.beforeUnsureRaise(
+                                next.cents(), standing.quote(), standing.money()::format))
+                        : BidConfirmation.before(next.kind(), next.cents(), standing.quote(), standing.money()::format);
         if (needed.isPresent()) {
             become(Phase.ASKING, "");
             confirmation = needed.get()
@@ -473,9 +478,13 @@ public final class BidFormModel {
     }
 
     private String status() {
-        String waiting = standing.waiting();
+        String waiting = standing.delay().message();
         if (phase == Phase.SENDING) {
-            return waiting.isEmpty() ? "Sending…" : "Sending… " + waiting;
+            return ("Sending… " + standing.delay().cause()).strip();
+        }
+        if (phase == Phase.UNANSWERED && isOpen() && !standing.delay().cause().isEmpty()) {
+            return "Your " + offer.phrase(standing.money()) + " is waiting, so don't repeat it. "
+                    + standing.delay().cause();
         }
         if (phase == Phase.ACCEPTED || phase == Phase.OUTBID) {
             // The line above the form says who is winning, and a delay matters more than an earlier answer.
@@ -539,7 +548,7 @@ public final class BidFormModel {
                 && (standing.leads() || isCounting())
                 && !standing.belowReserve()
                 && isOpen()
-                && standing.waiting().isEmpty();
+                && standing.delay().message().isEmpty();
     }
 
     /** Returns whether the message should be styled as an error. */

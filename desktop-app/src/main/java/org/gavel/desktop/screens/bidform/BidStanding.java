@@ -13,7 +13,7 @@ import org.gavel.protocol.ledger.Amount;
  * @param leads whether the user is the high bidder
  * @param belowReserve whether the price is below the reserve
  * @param closedWhy a sentence on why bidding is closed; empty if it is open
- * @param waiting a message on why answers are delayed ; empty if there is no delay
+ * @param delay why answers are late, if they are
  * @param money the format of the auction's amounts
  * @param options what the auction offers besides plain bids
  * @param premiumPermille the buyer's premium on a winning bid, in thousandths
@@ -25,7 +25,7 @@ public record BidStanding(
         boolean leads,
         boolean belowReserve,
         String closedWhy,
-        String waiting,
+        Delay delay,
         MoneyFormat money,
         Options options,
         int premiumPermille) {
@@ -48,6 +48,20 @@ public record BidStanding(
         public static final Options NONE = new Options(false, null, null, false, 0, 0);
     }
 
+    /**
+     * Why answers are late.
+     *
+     * @param stored a sentence on the bids that are stored but not confirmed, or an empty string
+     * @param cause what has happened, and what would help; empty if there is no delay
+     */
+    public record Delay(String stored, String cause) {
+        public static final Delay NONE = new Delay("", "");
+
+        public String message() {
+            return (stored + " " + cause).strip();
+        }
+    }
+
     /** Returns the sentence for an auction that may be running without the app, which cannot reach these nodes. */
     public static String outOfReach(String missing) {
         return "No contact with " + missing + ". Bidding is paused, or continues without this computer.";
@@ -55,7 +69,7 @@ public record BidStanding(
 
     /** Returns a state in which nobody can bid, for this reason. */
     public static BidStanding closed(String why) {
-        return new BidStanding(-1, -1, 100, false, false, why, "", MoneyFormat.PLAIN, Options.NONE, 0);
+        return new BidStanding(-1, -1, 100, false, false, why, Delay.NONE, MoneyFormat.PLAIN, Options.NONE, 0);
     }
 
     long premiumCents(long cents) {

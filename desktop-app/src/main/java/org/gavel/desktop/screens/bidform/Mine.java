@@ -9,7 +9,7 @@ public enum Mine {
     /** The user's bid is the highest, but it cannot win because it is below the reserve. */
     TOO_LOW("too low", Badge.BELOW_RESERVE),
     OUTBID("outbid", Badge.OUTBID),
-    /** The user was winning when the app lost contact with the auction. */
+    /** The user was winning when the app lost contact with the auction, or before a rival's bid was stored. */
     UNKNOWN("unknown", Badge.UNKNOWN),
     /** The user has bid, and another paddle of the user's bill is the high bidder or has won. */
     PARTNER("partner's", Badge.PARTNER),

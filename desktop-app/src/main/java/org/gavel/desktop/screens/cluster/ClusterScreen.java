@@ -8,6 +8,7 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
+import javafx.stage.Stage;
 import org.gavel.desktop.feed.SimulationControls;
 import org.gavel.desktop.feed.steps.PausedInstant;
 import org.gavel.desktop.feed.steps.StepReport;
@@ -15,10 +16,12 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.election.ElectionPanel;
+import org.gavel.desktop.screens.election.UserActivity;
 import org.gavel.desktop.screens.power.PowerPanel;
 import org.gavel.desktop.screens.ring.RingPane;
 import org.gavel.desktop.screens.steps.StepPanel;
 import org.gavel.desktop.ui.BidPanel;
+import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Screen;
@@ -43,6 +46,8 @@ public final class ClusterScreen implements Screen {
     private static final double WIDTH_MIN_EM = 65;
 
     private static final double WINDOW_HEIGHT_MIN_EM = 48;
+    /** In full screen, the side panel and the bars are hidden, so the cards may be this much larger. */
+    private static final double FULL_SCREEN_ROOM = 1.25;
     /** The app learns of a fault within this time. */
     private static final long FAULT_NOTICED_MS = 3_000;
     /** An election's result covers a warning for this long at most. */
@@ -153,7 +158,8 @@ public final class ClusterScreen implements Screen {
     private int fontPx() {
         double height =
                 root.getScene() == null ? root.getHeight() : root.getScene().getHeight();
-        int fitting = (int) Math.min(root.getWidth() / WIDTH_MIN_EM, height / WINDOW_HEIGHT_MIN_EM);
+        double room = desk.window() instanceof Stage stage && stage.isFullScreen() ? FULL_SCREEN_ROOM : 1;
+        int fitting = (int) (room * Math.min(root.getWidth() / WIDTH_MIN_EM, height / WINDOW_HEIGHT_MIN_EM));
         return Math.min(desk.letters().get(), Math.max(Preferences.FONT_PX, fitting));
     }
 
@@ -171,6 +177,10 @@ public final class ClusterScreen implements Screen {
         power.onTick(tick);
         check.onTick(tick);
         side.absorb(tick);
+        election.follow(new UserActivity(
+                bids.sent(),
+                desk.userFaults().requests(),
+                desk.board().get().stream().anyMatch(BoardLine::bidding)));
         if (visible) {
             if (instant == null) {
                 ring.absorb(tick);
@@ -230,11 +240,6 @@ public final class ClusterScreen implements Screen {
         return instant != null;
     }
 
-    @Override
-    public ClusterView onShow(ClusterView live) {
-        return presented.elections().scene().isShown() ? presented : live;
-    }
-
     private void draw() {
         boolean nobody = presented.nodes().isEmpty();
         Visibility.show(nobody, empty.node());
@@ -245,7 +250,8 @@ public final class ClusterScreen implements Screen {
         }
         slot.show(instant == null ? slotCard() : steps.slot());
         ringCard.show(presented, bids.auctionId(), election.groupOfResult().filter(any -> slot.shows(election.slot())));
-        side.show(presented, ringCard.chosen());
+        ringCard.markPast(election.shownMs(), election.side());
+        side.show(ringCard.chosen());
         if (instant != null) {
             steps.show(instant, presented, ringCard.chosen());
         }
@@ -305,7 +311,7 @@ public final class ClusterScreen implements Screen {
     private void onSelected(Uid uid) {
         ring.select(uid);
         side.preferInspector();
-        side.show(presented, ringCard.chosen());
+        side.show(ringCard.chosen());
     }
 
     private void openGuide() {
@@ -371,7 +377,7 @@ public final class ClusterScreen implements Screen {
 
     private void enterInspector() {
         side.preferInspector();
-        side.show(presented, ringCard.chosen());
+        side.show(ringCard.chosen());
         side.focusInspector();
     }
 }

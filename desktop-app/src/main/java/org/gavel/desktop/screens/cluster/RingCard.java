@@ -1,6 +1,8 @@
 package org.gavel.desktop.screens.cluster;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
@@ -54,6 +56,7 @@ final class RingCard {
     private final FaultMenu faultMenu;
     private final FocusTabs tabs = new FocusTabs(this::choose);
     private final VotesPanel votes = new VotesPanel(this::openLog);
+    private final ReplayMark mark = new ReplayMark();
     private final YieldingRows yielding = new YieldingRows();
     private String inFocus = "";
     private ContextMenu menu;
@@ -91,7 +94,7 @@ final class RingCard {
         ring.onRestart(this::canRestart, uid -> actions.perform(NodeAction.RESTART, uid));
         faultMenu = new FaultMenu(desk, actions, checkAuction);
         right.getChildren().add(0, faultMenu);
-        tools.getChildren().add(0, tabs);
+        tools.getChildren().addAll(0, List.of(mark, tabs));
         ring.showMachines();
         HBox body = new HBox(ring, votes);
         body.setMinSize(0, 0);
@@ -168,6 +171,11 @@ final class RingCard {
         tabs.show(desk.board().get(), auctionId, inFocus, presented.accounts());
         votes.show(yielding.addTo(VotesModel.of(presented, inFocus, money(presented, inFocus)), presented, inFocus));
         fitTools();
+    }
+
+    /** Marks this card, and another one, as a replay of this time. Without a time, they show the present. */
+    void markPast(OptionalLong shownMs, Node other) {
+        mark.show(shownMs, desk.view().get().nowMs(), root, other);
     }
 
     private void openLog(long index) {

@@ -72,31 +72,33 @@ final class SidePanel extends VBox {
         actions.killedLeaders().onTick(tick.view());
     }
 
-    void show(ClusterView presented, String auctionInFocus) {
+    /** Apart from the tokens of an election, the panel shows the present. */
+    void show(String auctionInFocus) {
+        ClusterView present = desk.view().get();
 
-        actions.killedLeaders().onShown(desk.view().get(), election.isPresenting());
+        actions.killedLeaders().onShown(present, election.isPresenting());
         if (election.wantsSide() != hadTokens) {
             hadTokens = election.wantsSide();
             tokensInFront = hadTokens;
         }
-        NodeView selected = presented.node(desk.selectedNode().get()).orElse(null);
+        NodeView selected = present.node(desk.selectedNode().get()).orElse(null);
         if (hadTokens && (tokensInFront || selected == null)) {
             lower.show(election.side());
         } else if (selected != null) {
-            inspector().show(selected, presented, auctionInFocus);
+            inspector().show(selected, present, auctionInFocus);
             lower.show(inspector.node());
         } else if (inFlight != null) {
             lower.show(inFlight);
         } else {
             activity.show(activityModel.entries(
-                    presented,
+                    present,
                     desk.board().get(),
                     bids.bids(bids.auctionId()),
                     desk.userFaults().all()));
             if (lower.getHeight() < MACHINES_FROM_EM * desk.letters().get()) {
                 Visibility.show(false, machines);
             } else {
-                machines.show(presented, auctionInFocus);
+                machines.show(present, auctionInFocus);
             }
             lower.show(overview);
         }

@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.election;
 
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
@@ -51,6 +52,7 @@ public final class ElectionPanel {
         this.inLesson = inLesson;
         slot.setMinSize(0, 0);
         side.setMinSize(0, 0);
+        side.getStyleClass().add("tokens-side");
     }
 
     /** Creates the panel of the Cluster screen, live or in a replay. */
@@ -92,6 +94,17 @@ public final class ElectionPanel {
         }
         lastFrame = interlude == null ? presented : interlude;
         return lastFrame;
+    }
+
+    /** Takes in what the user is doing. Call it before each view. A recording is played whatever the user has bid. */
+    public void follow(UserActivity activity) {
+        boolean isLive = ReplayControls.of(desk.feed()).isEmpty();
+        player.follow(isLive ? activity : new UserActivity(activity.bids(), activity.faults(), false));
+    }
+
+    /** Returns the feed's time that the presented view shows, or nothing if that is the present. */
+    public OptionalLong shownMs() {
+        return interlude == null ? player.shownMs() : OptionalLong.of(interlude.nowMs());
     }
 
     private void endInterlude() {

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeHealth;
@@ -43,6 +44,9 @@ final class ElectionPlayer {
     /** A waiting election's result is hidden only if it came this shortly before the instant on show. */
     private static final long SIMULTANEOUS_MS = 3_000;
 
+    /** An election that begins within this time of the user's fault counts as its result. */
+    static final long OWN_FAULT_MS = 20_000;
+
     private final LongSupplier clockMs;
     private final Instants instants = new Instants();
     private final List<Playback> queue = new ArrayList<>();
@@ -65,6 +69,9 @@ final class ElectionPlayer {
     private ClusterView latest = ClusterView.EMPTY;
     private Outcome outcome;
     private long concludedMs;
+    private UserActivity activity = UserActivity.NONE;
+    /** The feed's time until which elections count as the result of the user's own fault. */
+    private long ownFaultUntilMs = Long.MIN_VALUE;
     /** The election that the user asked to replay, or null. */
     private Election focus;
     /** The outcome that is being played again, or null. */
@@ -89,7 +96,6 @@ final class ElectionPlayer {
         long passedMs = Math.min(FRAME_MAX_MS, absentMs);
         boolean jumped = inRecording && view.nowMs() - latest.nowMs() > JUMP_MS;
         lastMs = nowMs;
-        latest = view;
         observe(view);
         if (absentMs > FRESH_MS && playing || jumped) {
             skipAll();
@@ -133,6 +139,27 @@ final class ElectionPlayer {
         return shown;
     }
 
+    /** Ends the steps if the user has bid or caused a fault, because its effect belongs to the present. */
+    void follow(UserActivity now) {
+        if (now.faults() != activity.faults()) {
+            ownFaultUntilMs = latest.nowMs() + OWN_FAULT_MS;
+        }
+        if (now.faults() != activity.faults() || now.bids() != activity.bids()) {
+            skipAll();
+        }
+        activity = now;
+    }
+
+    /** A user who is bidding, and has not caused the election, gets its result card without the steps. */
+    private boolean isBystander() {
+        return activity.isBidding() && latest.nowMs() > ownFaultUntilMs;
+    }
+
+    /** Returns the feed's time of the step on show, or nothing while the ring shows the present. */
+    OptionalLong shownMs() {
+        return isPresenting() ? OptionalLong.of(current.step().atMs()) : OptionalLong.empty();
+    }
+
     private boolean isOvertaken(Playback playback) {
         Overtaken overtaken = new Overtaken(playback.script(), latest);
         return overtaken.byLaterFault(instants.atEnd(playback.script()).orElse(latest))
@@ -150,6 +177,7 @@ final class ElectionPlayer {
 
     /** Takes in a view without playing, so that an election that happens out of sight can be played afterwards. */
     void observe(ClusterView view) {
+        latest = view;
         instants.observe(view);
     }
 
@@ -190,7 +218,7 @@ final class ElectionPlayer {
                 boolean wanted = inRecording || !script.former().isNobody();
                 boolean old = script.isFinished() && view.nowMs() - script.endedMs() > FRESH_MS;
                 settled.put(script.id(), !wanted);
-                if (wanted && !old) {
+                if (wanted && !old && !isBystander()) {
                     queue.add(new Playback(script));
                 }
             }
@@ -458,6 +486,7 @@ final class ElectionPlayer {
         current = null;
         outcome = null;
         repeated = null;
+        ownFaultUntilMs = Long.MIN_VALUE;
         latest = ClusterView.EMPTY;
     }
 }

@@ -5,11 +5,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.client.ReportedOutcome;
-import org.gavel.protocol.text.PlainText;
 
 /**
  * When the latest bids were placed, by the feed's clock, so that the Cluster screen can list them between faults and
@@ -55,13 +55,13 @@ public final class BidArrivals {
         bySeq.replaceAll((seq, arrival) -> arrival.withReading(auctionMs, nowMs));
     }
 
-    public List<BidPanel.Bid> newestFirst(MoneyFormat money) {
+    public List<BidPanel.Bid> newestFirst(MoneyFormat money, BinaryOperator<String> nameOf) {
         return bySeq.descendingMap().entrySet().stream()
                 .flatMap(entry -> entry.getValue().newestFirst.stream()
                         .map(bid -> new BidPanel.Bid(
                                 entry.getKey(),
                                 entry.getValue().atMs,
-                                PlainText.line(bid.shownName()),
+                                nameOf.apply(bid.bidder(), bid.shownName()),
                                 bid.bidder().equals(me),
                                 money.format(bid.amountCents()))))
                 .limit(BidPanel.BIDS_MAX)

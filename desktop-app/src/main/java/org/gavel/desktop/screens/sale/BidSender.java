@@ -47,6 +47,7 @@ public final class BidSender {
     private final Map<Target, BidFormModel> models = BoundedCollections.map(MODELS_MAX);
     private final List<BidForm> forms = new ArrayList<>();
     private final List<Awaited> awaited = new ArrayList<>();
+    private long sent;
     private Target chosen;
     private BidFormModel shown = new BidFormModel();
 
@@ -105,6 +106,11 @@ public final class BidSender {
         models.clear();
     }
 
+    /** Returns how many bids have been sent. */
+    public long sent() {
+        return sent;
+    }
+
     /** Returns the model that the forms show. */
     public BidFormModel model() {
         return shown;
@@ -146,6 +152,7 @@ public final class BidSender {
     }
 
     private void send(Target target, BidFormModel model, Offer offer) {
+        sent++;
         String lot = target.lot().isEmpty() ? AuctionRelay.ONLY_LOT : target.lot();
         UnansweredBid bid = UnansweredBid.of(
                 saleOf(target).orElse(null),

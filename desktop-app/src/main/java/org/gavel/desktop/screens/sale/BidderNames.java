@@ -5,6 +5,8 @@ import java.util.Map;
 import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.text.Names;
 import org.gavel.protocol.text.PlainText;
 
 /**
@@ -29,10 +31,20 @@ public record BidderNames(String me, SaleInfo info, Map<Integer, String> guests)
                 .orElse(null);
     }
 
+    /**
+     * Returns a bidder's name. In a single auction, which has no paddles, a shared name is followed by the start of the
+     * ID.
+     */
+    String distinct(String id, String name) {
+        boolean isShared = info.bidders().stream()
+                .anyMatch(other -> other.paddle() == 0 && !other.uid().equals(id) && Names.isSame(other.name(), name));
+        return PlainText.line(name) + (isShared ? " (" + Uid.parseHex(id).shortForm() + ")" : "");
+    }
+
     /** Returns the names of all bidders in alphabetical order, with "you" for the user. */
     public List<String> all() {
         return info.bidders().stream()
-                .map(one -> me.equals(one.uid()) ? "you" : PlainText.line(one.name()))
+                .map(one -> me.equals(one.uid()) ? "you" : distinct(one.uid(), one.name()))
                 .sorted()
                 .toList();
     }
@@ -45,7 +57,7 @@ public record BidderNames(String me, SaleInfo info, Map<Integer, String> guests)
         boolean named =
                 lot.highBidder().name() != null && !lot.highBidder().name().isBlank();
         String name = named
-                ? PlainText.line(lot.highBidder().name())
+                ? distinct(lot.highBidder().id(), lot.highBidder().name())
                 : PlainText.line(guests.getOrDefault(lot.highBidder().paddle(), ""));
         return name.isEmpty() ? "paddle " + lot.highBidder().paddle() : name;
     }

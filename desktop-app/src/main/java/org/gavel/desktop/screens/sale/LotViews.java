@@ -174,7 +174,7 @@ public final class LotViews {
                 row.mine().isHighBidder(),
                 row.mine() == Mine.TOO_LOW,
                 closedWhy(sale, row),
-                sale.isOutOfReach() ? BidStanding.OUT_OF_REACH : "",
+                new BidStanding.Delay("", sale.isOutOfReach() ? BidStanding.OUT_OF_REACH : ""),
                 sale.money(),
                 new BidStanding.Options(
                         sale.info().takesMaximums() && countMax == 0,

@@ -24,6 +24,7 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.text.PlainText;
 
 /**
  * The state of one sale and of the user's bids in it. A single auction is a sale of one lot. It uses no controls and is
@@ -446,5 +447,10 @@ public final class SaleModel {
 
     public boolean isClockStopped() {
         return clockStopped || info.phase() != SalePhase.RUNNING;
+    }
+
+    /** Returns a bidder's name so that it differs from those of the other bidders. */
+    public String nameOf(String id, String name) {
+        return isKnown() ? names().distinct(id, name) : PlainText.line(name);
     }
 }

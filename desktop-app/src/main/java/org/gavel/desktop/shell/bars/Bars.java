@@ -83,7 +83,7 @@ public final class Bars extends VBox {
     }
 
     /** Updates the bars. They show the present, but name the manager of the view that the screen has on show. */
-    public void show(ScreenId front, ClusterView view, ClusterView onShow) {
+    public void show(ScreenId front, ClusterView view) {
         Optional<EventStatus> event = desk.event().filter(any -> !front.isTechnical());
         inEvent.set(event.isPresent());
         Node header = event.isPresent() ? eventBar.root() : top.root();
@@ -100,7 +100,7 @@ public final class Bars extends VBox {
                     .map(sentence -> new Banner(Banner.Kind.WARNING, sentence, ""))
                     .toList());
         } else {
-            top.show(front, view, onShow);
+            top.show(front, view);
             // The Cluster screen has a slot for news. In full screen, only the banner can restore the power.
             boolean hasSlot = front == ScreenId.CLUSTER && !view.nodes().isEmpty();
             banners.show(Stream.concat(view.banners().stream(), labDoubt(front, view).stream())

@@ -58,8 +58,8 @@ public record Header(
      */
     public record Manager(Agreement agreement, String text, String note) {}
 
-    /** Describes the cluster of this feed, with the manager of the view that is on show. */
-    public static Header of(ClusterFeed feed, ClusterView view, ClusterView onShow) {
+    /** Describes the cluster of this feed as it is now. */
+    public static Header of(ClusterFeed feed, ClusterView view) {
         State state = state(feed, view);
         boolean any = !view.nodes().isEmpty();
         int machines = view.market().machines(view.nodes().size());
@@ -71,7 +71,7 @@ public record Header(
                 state,
                 status(state, view),
                 any ? nodes + " responding" : "",
-                any ? manager(onShow) : new Manager(Agreement.NONE, "", ""),
+                any ? manager(view) : new Manager(Agreement.NONE, "", ""),
                 dropped == 0 ? "" : Plurals.count(dropped, "event") + " dropped");
     }
 

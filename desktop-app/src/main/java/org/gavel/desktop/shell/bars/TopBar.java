@@ -136,11 +136,11 @@ public final class TopBar {
         return root;
     }
 
-    void show(ScreenId front, ClusterView view, ClusterView onShow) {
+    void show(ScreenId front, ClusterView view) {
         boolean bids = !desk.readOnly() && desk.feed().mode() != FeedMode.REPLAY;
         Content content = new Content(
                 front,
-                Header.of(desk.feed(), view, onShow),
+                Header.of(desk.feed(), view),
                 bids ? desk.settings().name() : null,
                 desk.phones().get().shortAddress());
         if (!content.equals(shown)) {

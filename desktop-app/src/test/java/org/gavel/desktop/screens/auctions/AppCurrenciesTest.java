@@ -72,7 +72,18 @@ class AppCurrenciesTest {
         BidFormModel form = new BidFormModel();
         Options options = new Options(true, null, null, false, 0, 0);
         form.market(
-                new BidStanding(20_00, 21_00, 1_00, false, false, "", "", new MoneyFormat(currency), options, 0), 0);
+                new BidStanding(
+                        20_00,
+                        21_00,
+                        1_00,
+                        false,
+                        false,
+                        "",
+                        BidStanding.Delay.NONE,
+                        new MoneyFormat(currency),
+                        options,
+                        0),
+                0);
         form.type(amount);
         return form.submit().isPresent();
     }

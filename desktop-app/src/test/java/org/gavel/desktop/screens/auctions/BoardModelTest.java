@@ -80,7 +80,7 @@ class BoardModelTest {
         model.tick(Auctions.view(5_000, Auctions.market(1_000, still)));
         assertThat(row().state().word()).isEqualTo("no quorum");
         assertThat(row().leftMs()).isEqualTo(60_000);
-        assertThat(AuctionViews.delayMessage(model.entry("lamp-1"), Auctions.view(5_000, Auctions.market(1_000, still))))
+        assertThat(AuctionViews.delay(model.entry("lamp-1"), Auctions.view(5_000, Auctions.market(1_000, still))).message())
             .isEqualTo("No contact with birch and coral. Bidding is paused, or continues without this computer.");
         tick(6_000);
         assertThat(row().state().isStalled()).isFalse();
@@ -127,7 +127,7 @@ class BoardModelTest {
             + "\",\"name\":\"mika\",\"amountCents\":5000,\"priceCents\":5000,\"leader\":\"" + Auctions.NOA + "\",\"leaderName\":\"noa\",\"minimumCents\":5500,\"bids\":1,"
             + "\"endsAtMs\":60000,\"reason\":\"bid at least 55.00\"}"));
         tick(2_000);
-        assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN)).containsExactly(new BidPanel.Bid(3, 1_900, "noa", false, "50.00"));
+        assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN, model.sale("lamp-1")::nameOf)).containsExactly(new BidPanel.Bid(3, 1_900, "noa", false, "50.00"));
         assertThat(model.sale("lamp-1").names().all()).containsExactly("noa");
     }
 
@@ -137,10 +137,10 @@ class BoardModelTest {
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 3, 5_000, Auctions.NOA, "noa", 5_000));
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 12_000, Auctions.NOA, "noa", 6_000));
         tick(41_000);
-        assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN)).extracting(BidPanel.Bid::atMs).containsExactly(41_000L, 34_000L);
+        assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN, model.sale("lamp-1")::nameOf)).extracting(BidPanel.Bid::atMs).containsExactly(41_000L, 34_000L);
 
         model.tick(Auctions.view(42_000, Auctions.market(42_000, Auctions.info("lamp-1", "lamp", "running", 6_000, "noa", 4, 19_000))));
-        assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN)).extracting(BidPanel.Bid::atMs).containsExactly(13_000L, 6_000L);
+        assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN, model.sale("lamp-1")::nameOf)).extracting(BidPanel.Bid::atMs).containsExactly(13_000L, 6_000L);
     }
 
     @Test
@@ -229,7 +229,7 @@ class BoardModelTest {
         assertThat(model.notifications()).isEmpty();
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 5, 1_500, Auctions.ME, "mika", 7_000));
         tick(2_700);
-        assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN)).extracting(BidPanel.Bid::seq).as("each once, in its order").containsExactly(5L, 4L, 3L);
+        assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN, model.sale("lamp-1")::nameOf)).extracting(BidPanel.Bid::seq).as("each once, in its order").containsExactly(5L, 4L, 3L);
     }
 
     @Test
@@ -270,7 +270,7 @@ class BoardModelTest {
         assertThat(row().title() + row().leader()).doesNotContain("\n", "\u202e");
         listeners.get("vase-1").onEvent(Auctions.bid("vase-1", 3, 1_000, Auctions.NOA, "\u202ezed", 5_000));
         model.tick(Auctions.view(2_000, Auctions.market(1_000, vase)));
-        assertThat(row().leader() + model.sale("vase-1").arrivals().newestFirst(MoneyFormat.PLAIN).get(0).bidder()).isEqualTo("zedzed");
+        assertThat(row().leader() + model.sale("vase-1").arrivals().newestFirst(MoneyFormat.PLAIN, model.sale("vase-1")::nameOf).get(0).bidder()).isEqualTo("zedzed");
     }
 
     @Test
@@ -317,7 +317,7 @@ class BoardModelTest {
         }
         tick(2_000);
         assertThat(row().priceCents()).isEqualTo(5_000 + AuctionInbox.EVENTS_MAX + 10);
-        assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN)).hasSize(BidPanel.BIDS_MAX);
+        assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN, model.sale("lamp-1")::nameOf)).hasSize(BidPanel.BIDS_MAX);
     }
 
     /** The manager knows its auction no more, as after all nodes were started again; the client has not given it up yet. */
@@ -363,7 +363,7 @@ class BoardModelTest {
         model.tick(Auctions.view(5_000, Auctions.market(4_000, paused)));
 
         assertThat(row().priceCents()).isEqualTo(19_000);
-        assertThat(AuctionViews.delayMessage(model.entry("lamp-1"), Auctions.view(5_000, Auctions.market(4_000, paused))))
+        assertThat(AuctionViews.delay(model.entry("lamp-1"), Auctions.view(5_000, Auctions.market(4_000, paused))).message())
             .startsWith("1 more bid is stored but not confirmed: €200 by you. Your bid waits for a quorum.");
     }
 
@@ -377,7 +377,7 @@ class BoardModelTest {
         model.tick(Auctions.view(5_000, Auctions.market(4_000, paused)));
 
         assertThat(row().priceCents()).isEqualTo(5_000);
-        assertThat(AuctionViews.delayMessage(model.entry("lamp-1"), Auctions.view(5_000, Auctions.market(4_000, paused)))).doesNotContain("not confirmed");
+        assertThat(AuctionViews.delay(model.entry("lamp-1"), Auctions.view(5_000, Auctions.market(4_000, paused))).message()).doesNotContain("not confirmed");
     }
 
     @Test

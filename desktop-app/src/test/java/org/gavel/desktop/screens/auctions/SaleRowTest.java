@@ -58,6 +58,6 @@ class SaleRowTest {
 
         ClusterView view = tick("paused");
 
-        assertThat(AuctionViews.delayMessage(model.entry(SALE), view)).contains("birch and coral are missing");
+        assertThat(AuctionViews.delay(model.entry(SALE), view).message()).contains("birch and coral are missing");
     }
 }

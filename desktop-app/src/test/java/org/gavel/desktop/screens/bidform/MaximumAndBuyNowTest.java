@@ -24,7 +24,19 @@ class MaximumAndBuyNowTest {
 
     private void market(long priceCents, boolean leads, Long maximumCents, Long buyNowCents) {
         Options options = new Options(true, maximumCents, buyNowCents, false, 0, 0);
-        form.market(new BidStanding(priceCents, priceCents + 1_00, 1_00, leads, false, "", "", EUROS, options, 0), 0);
+        form.market(
+                new BidStanding(
+                        priceCents,
+                        priceCents + 1_00,
+                        1_00,
+                        leads,
+                        false,
+                        "",
+                        BidStanding.Delay.NONE,
+                        EUROS,
+                        options,
+                        0),
+                0);
     }
 
     /** Shows a lot at a fixed price of €10. */
@@ -34,7 +46,7 @@ class MaximumAndBuyNowTest {
 
     private void stock(int left, int bought) {
         Options options = new Options(false, null, left == 0 ? null : 10_00L, false, Math.max(1, left), bought);
-        form.market(new BidStanding(10_00, -1, 1_00, false, false, "", "", EUROS, options, 0), 0);
+        form.market(new BidStanding(10_00, -1, 1_00, false, false, "", BidStanding.Delay.NONE, EUROS, options, 0), 0);
     }
 
     private void answer(String leader) {
@@ -50,7 +62,17 @@ class MaximumAndBuyNowTest {
             String currency, int permille, boolean maximum, String typed, String total) {
         Options options = new Options(true, null, null, false, 0, 0);
         form.market(
-                new BidStanding(20_00, 21_00, 1_00, false, false, "", "", new MoneyFormat(currency), options, permille),
+                new BidStanding(
+                        20_00,
+                        21_00,
+                        1_00,
+                        false,
+                        false,
+                        "",
+                        BidStanding.Delay.NONE,
+                        new MoneyFormat(currency),
+                        options,
+                        permille),
                 0);
         form.useMaximum(maximum);
         form.type(typed);
@@ -146,7 +168,9 @@ class MaximumAndBuyNowTest {
 
     @Test
     void shouldOfferNoMaximumInALiveSale() {
-        form.market(new BidStanding(20_00, 21_00, 1_00, false, false, "", "", EUROS, Options.NONE, 0), 0);
+        form.market(
+                new BidStanding(20_00, 21_00, 1_00, false, false, "", BidStanding.Delay.NONE, EUROS, Options.NONE, 0),
+                0);
 
         form.useMaximum(true);
 
@@ -157,7 +181,16 @@ class MaximumAndBuyNowTest {
     void shouldSayThatAClerkMaySellAtAMaximumBelowTheReserve() {
         form.market(
                 new BidStanding(
-                        20_00, 21_00, 1_00, false, false, "", "", EUROS, new Options(true, null, null, true, 0, 0), 0),
+                        20_00,
+                        21_00,
+                        1_00,
+                        false,
+                        false,
+                        "",
+                        BidStanding.Delay.NONE,
+                        EUROS,
+                        new Options(true, null, null, true, 0, 0),
+                        0),
                 0);
         form.useMaximum(true);
 
@@ -210,7 +243,19 @@ class MaximumAndBuyNowTest {
         assertThat(form.message()).endsWith("look at the buyers before you repeat it.");
 
         Options options = form.standing().options();
-        form.market(new BidStanding(10_00, -1, 1_00, false, false, "The sale is paused.", "", EUROS, options, 0), 0);
+        form.market(
+                new BidStanding(
+                        10_00,
+                        -1,
+                        1_00,
+                        false,
+                        false,
+                        "The sale is paused.",
+                        BidStanding.Delay.NONE,
+                        EUROS,
+                        options,
+                        0),
+                0);
         stock(3);
 
         assertThat(form.message()).as("after a pause").endsWith("look at the buyers before you repeat it.");

@@ -25,15 +25,15 @@ class TicketModelTest {
 
     /** At this price, with increments of 5.00. */
     private void market(long priceCents, boolean leads) {
-        ticket.market(new BidStanding(priceCents, priceCents + 500, 500, leads, false, "", "", MoneyFormat.PLAIN, BidStanding.Options.NONE, 0), nowMs);
+        ticket.market(new BidStanding(priceCents, priceCents + 500, 500, leads, false, "", BidStanding.Delay.NONE, MoneyFormat.PLAIN, BidStanding.Options.NONE, 0), nowMs);
     }
 
     private void waiting(String words) {
-        ticket.market(new BidStanding(12_000, 12_500, 500, false, false, "", words, MoneyFormat.PLAIN, BidStanding.Options.NONE, 0), nowMs);
+        ticket.market(new BidStanding(12_000, 12_500, 500, false, false, "", new BidStanding.Delay("", words), MoneyFormat.PLAIN, BidStanding.Options.NONE, 0), nowMs);
     }
 
     private void closed(String why) {
-        ticket.market(new BidStanding(14_000, -1, 500, false, false, why, "", MoneyFormat.PLAIN, BidStanding.Options.NONE, 0), nowMs);
+        ticket.market(new BidStanding(14_000, -1, 500, false, false, why, BidStanding.Delay.NONE, MoneyFormat.PLAIN, BidStanding.Options.NONE, 0), nowMs);
     }
 
     private static BidResult result(long seq, String outcome) {
@@ -207,7 +207,7 @@ class TicketModelTest {
     void shouldNotBidTheNextAmountOnTheSecondHalfOfADoubleClick() {
         ticket.submit();
         ticket.answered(accepted(41, 12_500));
-        ticket.market(new BidStanding(12_500, 13_000, 500, true, true, "", "", MoneyFormat.PLAIN, BidStanding.Options.NONE, 0), nowMs);
+        ticket.market(new BidStanding(12_500, 13_000, 500, true, true, "", BidStanding.Delay.NONE, MoneyFormat.PLAIN, BidStanding.Options.NONE, 0), nowMs);
 
         assertThat(ticket.submit()).isEmpty();
         assertThat(ticket.message()).endsWith("was accepted.");
@@ -267,7 +267,7 @@ class TicketModelTest {
         ticket.type("125");
         ticket.submit();
         ticket.answered(accepted(41, 12_500));
-        ticket.market(new BidStanding(12_500, 13_000, 500, true, true, "", "", MoneyFormat.PLAIN, BidStanding.Options.NONE, 0), nowMs);
+        ticket.market(new BidStanding(12_500, 13_000, 500, true, true, "", BidStanding.Delay.NONE, MoneyFormat.PLAIN, BidStanding.Options.NONE, 0), nowMs);
         assertThat(ticket.message()).isEqualTo("Your bid of 125.00 was accepted.");
         assertThat(ticket.isGood()).isFalse();
         ticket.type("140");

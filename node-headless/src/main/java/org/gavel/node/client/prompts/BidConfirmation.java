@@ -48,6 +48,13 @@ public record BidConfirmation(String risk, String question) {
         return risk.isEmpty() ? Optional.empty() : Optional.of(new BidConfirmation(risk, question));
     }
 
+    /** Returns the question before a bid of the last known high bidder, while the auction cannot say who leads now. */
+    public static BidConfirmation beforeUnsureRaise(long amountCents, Quote quote, LongFunction<String> money) {
+        String risk = "If your bid of " + money.apply(quote.priceCents())
+                + " is still the highest, this raises your own bid. " + typo(amountCents, quote, money);
+        return new BidConfirmation(risk.strip(), "Bid " + money.apply(amountCents) + " anyway?");
+    }
+
     /** Adds what the bidder pays with the buyer's premium, unless that is 0. */
     public BidConfirmation withPremium(BidKind kind, long amountCents, long premiumCents, LongFunction<String> money) {
         return premiumCents == 0
