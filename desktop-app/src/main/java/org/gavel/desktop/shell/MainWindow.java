@@ -126,7 +126,7 @@ public class MainWindow extends ScreenHost implements Keys.Window {
         overlays = new Overlays(root, this::frontRoot);
         Presentation presentation = new Presentation(stage, this);
         letters = new FontSize(scene, presentation.isOn(), preferences);
-        Screens.create(auctions, clock).forEach(this::add);
+        Screens.create(auctions, clock, store.folder()).forEach(this::add);
         preferences.addListener((property, before, now) -> onPreferences(now));
         letters.px().addListener(change -> dress());
         dress();

@@ -1,6 +1,8 @@
 package org.gavel.desktop.shell;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.screens.auctions.AuctionsScreen;
 import org.gavel.desktop.screens.charts.ChartsScreen;
@@ -22,9 +24,9 @@ final class Screens {
         return List.of(new ClusterScreen(AuctionsScreen.replayPanel()), new TimelineScreen(), new ChartsScreen());
     }
 
-    static List<Screen> create(AuctionsScreen auctions, AppClock clock) {
+    static List<Screen> create(AuctionsScreen auctions, AppClock clock, Optional<Path> userFolder) {
         return List.of(new ClusterScreen(auctions.bidPanel()), auctions, new TimelineScreen(), new ChartsScreen(),
-            new PreferencesScreen(), new LearnScreen(clock), new CheckoutScreen(),
+            new PreferencesScreen(), new LearnScreen(clock, userFolder), new CheckoutScreen(),
             new OverviewScreen(auctions.saleControls()), new GuestsScreen());
     }
 }

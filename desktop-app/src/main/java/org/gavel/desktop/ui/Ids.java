@@ -244,6 +244,7 @@ public final class Ids {
     public static final class Learn {
         public static final String OPEN = "lesson-open";
         public static final String COMPLAINT = "lesson-complaint";
+        public static final String NUMBER = "lesson-number";
         public static final String PAGE = "lesson-page";
         public static final String LEAVE = "lesson-leave";
         public static final String BACK = "lesson-back";

@@ -54,6 +54,11 @@ public final class NumberField extends HBox {
         return digits.isEmpty() ? usual : Math.max(1, Math.min(max, Integer.parseInt(digits)));
     }
 
+    /** Calls the listener whenever the number is edited. */
+    public void onChange(Runnable listener) {
+        spinner.getEditor().textProperty().addListener((property, before, now) -> listener.run());
+    }
+
     /** The editor moves its caret when it gets the focus, so the selection comes afterwards. */
     @Override
     protected void layoutChildren() {

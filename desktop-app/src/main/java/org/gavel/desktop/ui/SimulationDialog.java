@@ -24,7 +24,8 @@ public final class SimulationDialog {
                         ID,
                         "Simulate a cluster",
                         "Up to " + SimulatedFeed.NODES_MAX + " nodes run inside this app, on a virtual clock. Nodes"
-                                + " that share a machine fail together when you unplug it.",
+                                + " that share a machine fail together when you unplug it. To choose the IDs and who"
+                                + " starts an election, lay out a ring on the Learn screen.",
                         "Simulate",
                         "Cancel"),
                 new VBox(12, nodes, perMachine),

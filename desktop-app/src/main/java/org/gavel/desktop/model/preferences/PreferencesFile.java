@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.gavel.node.text.AtomicFile;
 import org.gavel.node.text.FileTrouble;
@@ -108,5 +109,10 @@ public final class PreferencesFile implements PreferencesStore {
         } catch (IOException e) {
             complain.accept("The preferences were not saved: " + file + " cannot be written (" + FileTrouble.reason(e) + ")");
         }
+    }
+
+    @Override
+    public Optional<Path> folder() {
+        return Optional.ofNullable(file.getParent()).filter(Path::isAbsolute);
     }
 }

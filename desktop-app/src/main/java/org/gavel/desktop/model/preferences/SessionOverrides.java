@@ -1,5 +1,8 @@
 package org.gavel.desktop.model.preferences;
 
+import java.nio.file.Path;
+import java.util.Optional;
+
 /**
  * Applies the theme from the command line for this session without saving it. A theme that the user chooses in the app
  * is saved.
@@ -32,5 +35,10 @@ public final class SessionOverrides implements PreferencesStore {
     public void save(Preferences preferences) {
         chosen |= preferences.dark() != dark;
         store.save(chosen ? preferences : preferences.withDark(savedDark));
+    }
+
+    @Override
+    public Optional<Path> folder() {
+        return store.folder();
     }
 }

@@ -22,7 +22,7 @@ import org.gavel.protocol.identity.Uid;
 final class LearnModel implements AutoCloseable {
     private final AppClock clock;
     private final List<LessonView> visited = new ArrayList<>();
-    private final Results results = new Results();
+    private final Results results;
     private Lesson lesson;
     private LessonRun run;
     private DiagramPlayback playback = new DiagramPlayback();
@@ -31,15 +31,19 @@ final class LearnModel implements AutoCloseable {
     /** How many pages the student has gone back from the current one. */
     private int back;
 
-    LearnModel(AppClock clock) {
+    private boolean recorded;
+
+    LearnModel(AppClock clock, Results results) {
+        this.results = results;
         this.clock = clock;
     }
 
-    /** Starts a lesson. The time is its seed, so that each run differs. */
+    /** Starts a lesson. Unless it has a seed, the time is its seed, so that each run differs. */
     void open(Lesson chosen) {
         close();
         lesson = chosen;
-        run = new LessonRun(chosen, clock.elapsedNs(), clock);
+        recorded = false;
+        run = new LessonRun(chosen, chosen.seed().isPresent() ? chosen.seed().getAsInt() : clock.elapsedNs(), clock);
     }
 
     Supplier<ClusterFeed> copyFor(Uid bidder, String name) {
@@ -58,13 +62,21 @@ final class LearnModel implements AutoCloseable {
     public void close() {
         if (run != null) {
             run.close();
-            results.add(lesson.title(), run.predictions());
+            record();
         }
         run = null;
         visited.clear();
         back = 0;
         playback = new DiagramPlayback();
         current = LessonView.PREPARING;
+    }
+
+    /** Adds the run to the results once, when it ends or is left. */
+    private void record() {
+        if (!recorded) {
+            recorded = true;
+            results.add(lesson.title(), clock.today(), run.predictions());
+        }
     }
 
     /** Returns what has happened on the ring since the last call. */
@@ -90,6 +102,9 @@ final class LearnModel implements AutoCloseable {
         } else {
             visited.add(current);
         }
+        if (isOver()) {
+            record();
+        }
     }
 
     /** Returns the page to show. */
@@ -105,7 +120,7 @@ final class LearnModel implements AutoCloseable {
         return run.partition();
     }
 
-    /** Returns the predictions in the lessons that have been closed. */
+    /** Returns the predictions in the lessons that have been finished or left. */
     Results results() {
         return results;
     }
@@ -130,6 +145,11 @@ final class LearnModel implements AutoCloseable {
     /** Returns whether the student can advance, which is always possible from an earlier page. */
     boolean canAdvance() {
         return back > 0 || current.state() == State.READING && !current.isOver();
+    }
+
+    boolean isSolutionNext() {
+        int next = view().page() + 1;
+        return next < lesson.pages().size() && lesson.pages().get(next).isSolution();
     }
 
     void next() {

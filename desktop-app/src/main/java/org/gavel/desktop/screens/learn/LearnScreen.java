@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -23,6 +24,7 @@ import org.gavel.desktop.screens.learn.lesson.LessonFormatException;
 import org.gavel.desktop.screens.learn.lesson.LessonLibrary;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.FileChoice;
+import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.node.text.FileTrouble;
@@ -43,13 +45,16 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     private LessonStage stage;
     private Desk desk;
     private boolean visible;
-    /** The index of the running lesson. For a lesson from a file, it is the number of built-in lessons. */
+    /** The index of the running lesson. For a file or an experiment, it is the number of built-in lessons. */
     private int lessonIndex;
 
-    private Path file;
+    private Runnable restart;
+    private ExperimentForm experiment;
 
-    public LearnScreen(AppClock clock) {
-        model = new LearnModel(clock);
+    /** @param folder where the student's results are stored; empty if they last only until the app closes */
+    public LearnScreen(AppClock clock, Optional<Path> folder) {
+        model = new LearnModel(
+                clock, new Results(folder, why -> desk.notify(Notice.warning("Your results were not stored", why))));
         ring = new LessonRing(clock);
         page = new PageCard(model, this);
         rule = new RulePage(this, clock);
@@ -85,7 +90,9 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     private void loadLists() {
         names = LessonLibrary.names();
         lessons = names.stream().map(LessonLibrary::builtIn).toList();
-        list = new LessonsCard(LessonLibrary.topics(), lessons, this::begin, this::chooseFile, this::saveResults);
+        list = new LessonsCard(
+                LessonLibrary.topics(), lessons, this::begin, this::chooseFile, this::saveResults, this::layOutRing);
+        list.offerResults(!model.results().isEmpty());
         stage = new LessonStage(desk, ring, playing);
         playing.setCenter(stage);
         rule.attach(desk);
@@ -113,7 +120,7 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
 
     private void begin(int number) {
         lessonIndex = number;
-        file = null;
+        restart = () -> begin(number);
         play(lessons.get(number));
     }
 
@@ -137,14 +144,21 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
         list.focus(lessonIndex);
     }
 
-    /** Restarts the lesson. A lesson file is read again, because its author may be editing it. */
+    /** Restarts the lesson. A file is read again, because its author may be editing it, and an experiment is varied. */
     @Override
     public void restart() {
-        if (file == null) {
-            begin(lessonIndex);
-        } else {
-            open(file);
+        restart.run();
+    }
+
+    private void layOutRing() {
+        if (experiment == null) {
+            experiment = new ExperimentForm(desk, laidOut -> {
+                lessonIndex = lessons.size();
+                restart = this::layOutRing;
+                play(laidOut.lesson());
+            });
         }
+        experiment.show();
     }
 
     @Override
@@ -179,7 +193,7 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     @Override
     public void open(Path lesson) {
         lessonIndex = lessons.size();
-        file = lesson;
+        restart = () -> open(lesson);
         try {
             play(LessonLibrary.read(lesson));
         } catch (LessonFormatException e) {
@@ -196,7 +210,9 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
 
     private void saveProgress() {
         String learnt = desk.preferences().get().learnt();
-        if (file == null && model.isOver() && !List.of(learnt.split(" ")).contains(names.get(lessonIndex))) {
+        if (lessonIndex < names.size()
+                && model.isOver()
+                && !List.of(learnt.split(" ")).contains(names.get(lessonIndex))) {
             List<String> done = new ArrayList<>(List.of(learnt, names.get(lessonIndex)));
             desk.preferences()
                     .set(desk.preferences()

@@ -18,8 +18,10 @@ import org.gavel.desktop.ui.Desk;
 
 /** Arranges the pictures of a lesson: the ring, the steps of an election above it, and a diagram beside or below it. */
 final class LessonStage extends BorderPane {
-    /** From this width, a card fits beside the ring. A screen of 1366 pixels has it. */
-    private static final double WIDE_EM = 58;
+    /** From this width, a card fits beside the ring. The first window on a screen of 1366 pixels has it. */
+    private static final double WIDE_EM = 56;
+    /** From this width, a message diagram is beside the ring. Below the ring, it has room for only a few messages. */
+    private static final double LANES_BESIDE_EM = 50;
 
     /** From this height, the legend fits between the ring and a diagram below it. */
     private static final double LEGEND_FROM_EM = 54;
@@ -29,6 +31,7 @@ final class LessonStage extends BorderPane {
 
     private static final double SLOT_EM = 9.143;
     private static final double TOKENS_EM = 22;
+    private static final double DIAGRAM_MIN_EM = 27.5;
     private static final double DIAGRAM_SHARE = 0.48;
     /** These two are the room that the cards have in the smallest window at the default font size. */
     private static final double WIDTH_MIN_EM = 42;
@@ -92,7 +95,9 @@ final class LessonStage extends BorderPane {
         boolean wide = getWidth() >= WIDE_EM * em;
         boolean drawn = !election.isPresenting() && !playback.current().equals(Diagram.NONE);
         // Tables alone are short, so only a message diagram needs the full height.
-        boolean tall = drawn && wide && !playback.current().lanes().isEmpty();
+        boolean tall = drawn
+                && getWidth() >= LANES_BESIDE_EM * em
+                && !playback.current().lanes().isEmpty();
         diagram.show(playback, tall);
         Region beside = tall ? diagram.root() : wide && !drawn && election.wantsSide() ? election.side() : null;
         Region below = drawn && !tall ? diagram.root() : null;
@@ -100,7 +105,7 @@ final class LessonStage extends BorderPane {
             setBottom(null);
         }
         if (beside != null) {
-            beside.setPrefWidth(tall ? DIAGRAM_SHARE * getWidth() : TOKENS_EM * em);
+            beside.setPrefWidth(tall ? Math.max(DIAGRAM_MIN_EM * em, DIAGRAM_SHARE * getWidth()) : TOKENS_EM * em);
         }
         election.slot().setMinHeight(SLOT_EM * em);
         setRight(spaced(beside, new Insets(0, 0, 0, gap)));

@@ -32,6 +32,9 @@ final class LessonsCard {
     private Button file;
 
     @FXML
+    private Button ring;
+
+    @FXML
     private Button results;
 
     @FXML
@@ -53,10 +56,18 @@ final class LessonsCard {
      * @param begin receives the index of the selected lesson
      * @param open asks the user for a lesson file
      * @param save saves the student's results
+     * @param layOut asks the user for an experiment
      */
-    LessonsCard(List<Topic> topics, List<Lesson> lessons, IntConsumer begin, Runnable open, Runnable save) {
+    LessonsCard(
+            List<Topic> topics,
+            List<Lesson> lessons,
+            IntConsumer begin,
+            Runnable open,
+            Runnable save,
+            Runnable layOut) {
         root = Fxml.load(this, "lessons-card.fxml");
         file.setOnAction(event -> open.run());
+        ring.setOnAction(event -> layOut.run());
         results.setOnAction(event -> save.run());
         for (Topic topic : topics) {
             list.getChildren().add(Labels.of(topic.title(), "lesson-topic"));

@@ -11,6 +11,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Tooltip;
+import javafx.scene.input.KeyCode;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.FlowPane;
 import javafx.scene.layout.HBox;
@@ -25,6 +26,7 @@ import org.gavel.desktop.screens.learn.lesson.LessonView.State;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
+import org.gavel.desktop.ui.NumberField;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.glossary.Glossary;
 import org.gavel.desktop.ui.glossary.GlossaryTerm;
@@ -41,6 +43,7 @@ final class PageCard {
 
     private static final double MIN_EM = 20;
     private static final double MAX_EM = 27;
+    private static final int NUMBER_MAX = 9_999;
 
     private final LearnModel model;
     private final Actions actions;
@@ -156,8 +159,9 @@ final class PageCard {
         back.setDisable(!model.canGoBack());
         explore.setDisable(now.state() == State.PREPARING);
         next.setDisable(!model.canAdvance() && !last);
-        next.setText(last ? "Next lesson" : "Next");
-        next.setAccessibleText(last ? "Next lesson" : "Next page");
+        String special = last ? "Next lesson" : model.isSolutionNext() ? "Show the solution" : "";
+        next.setText(special.isEmpty() ? "Next" : special);
+        next.setAccessibleText(special.isEmpty() ? "Next page" : special);
         if (now.hasSameText(shown)) {
             return false;
         }
@@ -179,7 +183,8 @@ final class PageCard {
         lines.getChildren().setAll(texts);
         page.setAccessibleText(now.lines().stream().skip(before).map(Line::text).collect(Collectors.joining("\n")));
         words.getChildren().setAll(glossaryLabels(now));
-        choices.getChildren().setAll(buttons(now.choices()));
+        choices.getChildren()
+                .setAll(now.state() == State.ASKING && now.choices().isEmpty() ? numberForm() : buttons(now.choices()));
         int firstNew = Math.min(texts.size() - 1, before + (now.title().isEmpty() ? 0 : 1));
         scrollTo(before > 0 ? texts.get(firstNew) : null);
         return true;
@@ -258,13 +263,27 @@ final class PageCard {
         for (Choice choice : offered) {
             Button button = new Button(choice.text());
             button.setId(Ids.Learn.choice(buttons.size() + 1));
-            button.setOnAction(event -> {
-                focusPage();
-                model.predict(choice);
-            });
+            button.setOnAction(event -> predict(choice));
             buttons.add(button);
         }
         return buttons;
+    }
+
+    private List<Node> numberForm() {
+        NumberField number = new NumberField(Ids.Learn.NUMBER, "I predict", 1, NUMBER_MAX, "in all");
+        Button confirm = new Button("Predict");
+        button(confirm, Ids.Learn.choice(1), "Predict this number", () -> predict(Choice.exactly(number.value())));
+        number.setOnKeyPressed(event -> {
+            if (event.getCode() == KeyCode.ENTER) {
+                confirm.fire();
+            }
+        });
+        return List.of(number, confirm);
+    }
+
+    private void predict(Choice choice) {
+        focusPage();
+        model.predict(choice);
     }
 
     /** Scrolls the first new line to the top if the page does not fit. */

@@ -1,20 +1,28 @@
 package org.gavel.desktop.screens.learn;
 
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import javafx.stage.FileChooser;
+import org.gavel.desktop.screens.learn.AttemptLog.Attempt;
 import org.gavel.desktop.screens.learn.lesson.Prediction;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.SaveDialog;
 import org.gavel.node.text.AtomicFile;
+import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.Markup;
+import org.gavel.protocol.text.Plurals;
 
-/** Keeps a student's predictions since the app was started, and saves them as one page to hand in. */
+/** Stores a student's predictions, and saves them as one page to hand in. */
 final class Results {
-    /** An attempt takes minutes, so no class comes near this. Beyond it, the oldest are dropped. */
+    /** An attempt takes minutes, so no class comes near this. Beyond it, the page omits the oldest. */
     private static final int ATTEMPTS_MAX = 1_000;
 
     private static final String HEAD =
@@ -34,31 +42,58 @@ final class Results {
             <h1>Gavel lesson results</h1>
             """;
 
-    private record Attempt(String lesson, List<Prediction> predictions) {}
+    private final Optional<AttemptLog> log;
+    private final Consumer<String> warn;
+    /** The attempts that could not be stored, which last until the app closes. */
+    private final List<Attempt> unstored = new ArrayList<>();
 
-    private final List<Attempt> attempts = new ArrayList<>();
+    /** Stores the results in this folder, if there is one, and warns if that fails. */
+    Results(Optional<Path> folder, Consumer<String> warn) {
+        this.warn = warn;
+        log = folder.map(path -> new AttemptLog(path.resolve(AttemptLog.NAME)));
+    }
 
     /** Adds one run of a lesson, unless nothing was predicted in it. */
-    void add(String lesson, List<Prediction> predictions) {
-        if (!predictions.isEmpty()) {
-            if (attempts.size() == ATTEMPTS_MAX) {
-                attempts.remove(0);
-            }
-            attempts.add(new Attempt(lesson, predictions));
+    void add(String lesson, LocalDate date, List<Prediction> predictions) {
+        Attempt attempt = new Attempt(AttemptLog.FORMAT, lesson, date.toString(), predictions);
+        if (!predictions.isEmpty() && !store(attempt)) {
+            unstored.add(attempt);
         }
     }
 
+    private boolean store(Attempt attempt) {
+        try {
+            if (log.isPresent()) {
+                log.get().append(attempt);
+            }
+            return log.isPresent();
+        } catch (IOException e) {
+            warn.accept("They cannot be written to " + log.get().file() + " (" + FileTrouble.reason(e)
+                    + "). Use Save results before you close the app.");
+            return false;
+        }
+    }
+
+    private Optional<AttemptLog> stored() {
+        return log.filter(each -> Files.exists(each.file()));
+    }
+
     boolean isEmpty() {
-        return attempts.isEmpty();
+        return unstored.isEmpty() && stored().isEmpty();
     }
 
     /** Asks for a file, and writes the page there. */
     void save(Desk desk, String student, LocalDate date) {
-        List<Attempt> made = List.copyOf(attempts);
+        List<Attempt> latest = List.copyOf(unstored);
         SaveDialog.Writing writing = file -> {
+            List<Attempt> made = new ArrayList<>();
+            String omitted = readInto(made);
+            made.addAll(latest);
+            made.subList(0, Math.max(0, made.size() - ATTEMPTS_MAX)).clear();
             AtomicFile.writePublicDocument(
                     file, out -> out.write(page(made, student, date).getBytes(StandardCharsets.UTF_8)));
-            return Notice.of("Results saved", "Open " + file + " in a browser to print it, or hand in the file.");
+            return Notice.of(
+                    "Results saved", "Open " + file + " in a browser to print it, or hand in the file." + omitted);
         };
         SaveDialog.ask(
                 desk,
@@ -67,6 +102,22 @@ final class Results {
                 "Could not save the results",
                 () -> writing,
                 new FileChooser.ExtensionFilter("Web page", "*.html"));
+    }
+
+    /** Adds the stored attempts, and returns a sentence about those that cannot be read, or an empty string. */
+    private String readInto(List<Attempt> attempts) {
+        AttemptLog from = stored().orElse(null);
+        try {
+            List<Optional<Attempt>> lines = from == null ? List.of() : from.read();
+            lines.forEach(line -> line.ifPresent(attempts::add));
+            long unreadable = lines.stream().filter(Optional::isEmpty).count();
+            return unreadable == 0
+                    ? ""
+                    : " It lacks " + Plurals.count(unreadable, "unreadable attempt") + " in " + from.file() + ".";
+        } catch (IOException e) {
+            return " It lacks the attempts in " + from.file() + ", which cannot be read (" + FileTrouble.reason(e)
+                    + ").";
+        }
     }
 
     private static String page(List<Attempt> attempts, String student, LocalDate date) {
@@ -85,7 +136,8 @@ final class Results {
                     .filter(attempt -> attempt.lesson().equals(lesson))
                     .count();
             page.append("<tbody><tr><th colspan=\"4\"><bdi>" + Markup.escaped(lesson) + "</bdi>")
-                    .append(number == 1 ? "\n" : " (attempt " + number + ")\n");
+                    .append(number == 1 ? "" : " (attempt " + number + ")")
+                    .append(", " + Markup.escaped(attempts.get(i).date()) + "\n");
             attempts.get(i).predictions().forEach(prediction -> page.append(row(prediction)));
             page.append("</tbody>\n");
         }

@@ -12,6 +12,9 @@ import javafx.scene.Scene;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.Spinner;
+import javafx.scene.control.TextField;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.text.Text;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.testing.FakeFeed;
@@ -24,6 +27,8 @@ import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("ci")
 class LearnScreenTest {
@@ -129,6 +134,30 @@ class LearnScreenTest {
         }
     }
 
+    /** The first window on a screen of 1366x768 leaves a margin around itself. */
+    @ParameterizedTest
+    @ValueSource(ints = {14, 18})
+    void shouldShowEveryMessageAroundALostOneOnASmallLaptop(int fontPx) {
+        try (TestWindow window =
+                TestWindow.open(FakeFeed.ringOf(3), TestWindow.preferences().withFontPx(fontPx), 1_302, 660)) {
+            TestWindow.run(() -> window.window().open(ScreenId.LEARN));
+            press(window, Ids.Learn.lesson(12));
+            press(window, Ids.Learn.NEXT);
+            press(window, Ids.Learn.choice(1));
+            Scene scene = window.window().scene();
+            TestWindow.await("the last message is drawn", () -> {
+                if (scene.lookup("#diagram-step") instanceof Button step) {
+                    step.fire();
+                }
+                return texts(scene, ".message-label").stream().anyMatch(text -> text.endsWith("again"));
+            });
+
+            assertThat(TestWindow.call(() -> String.join("\n", texts(scene, ".message-lanes .label"))))
+                    .contains("€100", "€110", "€120")
+                    .doesNotContain("not shown");
+        }
+    }
+
     private static List<String> texts(Scene scene, String selector) {
         return scene.getRoot().lookupAll(selector).stream()
                 .filter(Visibility::isVisible)
@@ -182,6 +211,39 @@ class LearnScreenTest {
             TestWindow.await("both are gone", () -> Stream.of(chip, pause).noneMatch(Visibility::isVisible));
             TestWindow.run(() -> window.window().open(ScreenId.CLUSTER));
             TestWindow.await("both are back", () -> Visibility.isVisible(chip) && Visibility.isVisible(pause));
+        }
+    }
+
+    @Test
+    void shouldRunARingThatTheUserLaysOut() {
+        try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3), TestWindow.preferences(), 1_366, 768)) {
+            Scene scene = window.window().scene();
+            TestWindow.run(() -> window.window().open(ScreenId.LEARN));
+            press(window, "lesson-lay-out");
+            TestWindow.await("the form", () -> scene.lookup("#experiment-falling") != null);
+            TextField ring = window.find("experiment-ring", TextField.class);
+            TestWindow.run(() -> ring.setText("1000 2000"));
+            assertThat(TestWindow.call(() -> texts(scene, "#experiment-message")))
+                    .containsExactly("A ring needs 3 to 23 IDs.");
+            TestWindow.run(
+                    () -> window.find("experiment-falling", ToggleButton.class).fire());
+            assertThat(TestWindow.<String>call(ring::getText)).isEqualTo("5000, 4000, 3000, 2000, 1000");
+
+            press(window, Ids.yes(ExperimentForm.ID));
+            press(window, Ids.Learn.choice(5));
+            TestWindow.await("the second question", () -> scene.lookup("#" + Ids.Learn.NUMBER) != null);
+            TestWindow.run(() ->
+                    window.find(Ids.Learn.NUMBER, Spinner.class).getEditor().setText("15"));
+            press(window, Ids.Learn.choice(1));
+
+            TestWindow.await("both are compared", () -> {
+                if (scene.lookup("#election-skip") instanceof Button skip) {
+                    skip.fire();
+                }
+                return texts(scene, ".lesson-right").size() == 2;
+            });
+            press(window, "lesson-again");
+            TestWindow.await("the form again", () -> Visibility.isVisible(ring));
         }
     }
 }

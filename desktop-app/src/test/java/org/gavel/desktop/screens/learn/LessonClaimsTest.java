@@ -73,6 +73,8 @@ class LessonClaimsTest {
                 successorCompletesTheMulticast(lesson.page(4));
             }
             case "13" -> firstArrivalWins(lesson.page(2));
+            case "14", "15", "16" ->
+                assertThat(lesson.page(1).drawnAs(Kind.FOLLOWER)).hasSize(3);
             default -> throw new AssertionError("a new lesson needs a check of its claims");
         }
     }

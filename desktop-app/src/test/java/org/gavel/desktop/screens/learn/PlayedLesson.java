@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Partition;
+import org.gavel.desktop.screens.learn.lesson.Choice;
 import org.gavel.desktop.screens.learn.lesson.Diagram;
 import org.gavel.desktop.screens.learn.lesson.Lesson;
 import org.gavel.desktop.screens.learn.lesson.LessonPlayer;
@@ -16,7 +17,10 @@ import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.node.verification.simulation.World;
 
-/** Plays a lesson on virtual time and keeps what each page shows. The seed also selects the predictions. */
+/**
+ * Plays a lesson on virtual time and keeps what each page shows. The seed also selects the predictions, and is the
+ * number that is typed.
+ */
 final class PlayedLesson implements LessonPlayer.Simulator {
     /** A finished page with its pictures. */
     record Page(LessonView view, ClusterView ring, Partition partition) {
@@ -42,6 +46,7 @@ final class PlayedLesson implements LessonPlayer.Simulator {
     private final long seed;
     private final LessonPlayer player;
     private final List<Page> pages = new ArrayList<>();
+    private Consumer<World> firstPage;
     private WatchedWorld watched;
     private boolean paused;
 
@@ -60,11 +65,15 @@ final class PlayedLesson implements LessonPlayer.Simulator {
         while (!paused || player.view().state() == LessonView.State.ASKING) {
             if (paused) {
                 var choices = player.view().choices();
-                player.predict(choices.get(Math.floorMod(seed - 1, choices.size())));
+                player.predict(
+                        choices.isEmpty()
+                                ? Choice.exactly((int) seed)
+                                : choices.get(Math.floorMod(seed - 1, choices.size())));
             } else {
                 watched.world().run(1);
             }
         }
+        firstPage = pages.isEmpty() ? player.repetition() : firstPage;
         watched.run(1, tick -> {});
         Partition partition = Partition.around(player.cutOff());
         pages.add(new Page(player.view(), partition.fromEachSide(watched.view()), partition));
@@ -77,6 +86,11 @@ final class PlayedLesson implements LessonPlayer.Simulator {
 
     Consumer<World> repetition() {
         return player.repetition();
+    }
+
+    /** Returns the repetition up to the instant at which the first page stopped the clock. */
+    Consumer<World> repetitionOfFirstPage() {
+        return firstPage;
     }
 
     World world() {

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.desktop.screens.learn.lesson.Lesson;
@@ -28,13 +31,62 @@ class ResultsTest {
             Do: wait 1 s
             """;
 
+    private static final LocalDate DAY = LocalDate.of(2026, 3, 2);
+    private static final List<Prediction> ONE = List.of(new Prediction("", "Who?", "Zoë", "Zoë", true));
+
+    private final List<String> warnings = new ArrayList<>();
+
+    private Results startApp(Path folder) {
+        return new Results(Optional.of(folder), warnings::add);
+    }
+
+    @Test
+    void shouldKeepTheOtherAttemptsThroughRestartsAndDamage(@TempDir Path folder) throws Exception {
+        Path log = folder.resolve(AttemptLog.NAME);
+        assertThat(startApp(folder).isEmpty()).isTrue();
+        startApp(folder).add("First", DAY, ONE);
+        String first = Files.readString(log);
+        Files.write(log, new byte[] {'\n', (byte) 0xff, 0}, StandardOpenOption.APPEND);
+        Files.writeString(
+                log,
+                first.replace("\"format\":1", "\"format\":2")
+                        + first.replace("outcome", "outcame")
+                        + first.replace("true", "null")
+                        + first.substring(0, first.length() / 2),
+                StandardOpenOption.APPEND);
+        startApp(folder).add("Second", DAY.plusDays(1), ONE);
+        FakeDesk app = new FakeDesk(null, Optional.of(folder));
+
+        assertThat(startApp(folder).isEmpty()).isFalse();
+        startApp(folder).save(app.desk(), "", DAY);
+
+        assertThat(app.awaitNotice().toString()).contains("It lacks 5 unreadable attempts");
+        assertThat(Files.readString(folder.resolve("gavel-results-2026-03-02.html")))
+                .containsSubsequence("2 of 2", "First</bdi>, 2026-03-02", "Zoë", "Second</bdi>, 2026-03-03");
+        assertThat(warnings).isEmpty();
+        if (log.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(log)))
+                    .isEqualTo("rw-------");
+        }
+    }
+
+    @Test
+    void shouldWarnAndKeepAnAttemptThatCannotBeStored(@TempDir Path folder) throws Exception {
+        Results results = startApp(Files.createFile(folder.resolve("not-a-folder")));
+
+        results.add("First", DAY, ONE);
+
+        assertThat(results.isEmpty()).isFalse();
+        assertThat(warnings).singleElement().asString().endsWith("before you close the app.");
+    }
+
     @Test
     void shouldSaveEveryAttemptWithItsTextAsText(@TempDir Path folder) throws Exception {
         Lesson lesson = LessonLibrary.read(Files.writeString(folder.resolve("lesson.txt"), LESSON));
-        Results results = new Results();
-        results.add(lesson.title(), new PlayedLesson(lesson, 1).predictions());
-        results.add("Left before the question", List.of());
-        results.add(lesson.title(), List.of(new Prediction("", "Who?", "amber", "amber", true)));
+        Results results = new Results(Optional.empty(), warnings::add);
+        results.add(lesson.title(), DAY, new PlayedLesson(lesson, 1).predictions());
+        results.add("Left before the question", DAY, List.of());
+        results.add(lesson.title(), DAY, List.of(new Prediction("", "Who?", "amber", "amber", true)));
         FakeDesk app = new FakeDesk(null, Optional.of(folder));
         results.save(app.desk(), "Zoë <u>", LocalDate.of(2026, 3, 4));
         assertThat(app.awaitNotice().title()).isEqualTo("Results saved");

@@ -18,6 +18,11 @@ public record Choice(String text, long min, long max) {
                     + "(?<first>\\d{1,6})(?:\\s*(?:to|-|–)\\s*(?<last>\\d{1,6})|(?<more>\\s+(?:or|and) more))?\\b.*");
     private static final Pattern TRUTH = Pattern.compile("(?i)(yes|no)(?:\\s*[:,]\\s*(.+))?");
 
+    /** Returns the prediction of exactly this number. */
+    public static Choice exactly(int number) {
+        return new Choice(String.valueOf(number), number, number);
+    }
+
     /**
      * Parses a range such as 'up to 5', '6 to 20 messages' or 'more than 20'. Returns null if the text is not a range.
      */

@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.learn.lesson;
 
 import java.util.List;
+import java.util.OptionalInt;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -11,9 +12,11 @@ import org.gavel.protocol.identity.Uid;
  * @param minutes how long the lesson takes
  * @param nodes the initial number of nodes
  * @param uids the IDs of those nodes; empty if they are random
+ * @param seed decides everything that happens by chance; empty if each run is to differ
  * @param pages the pages in reading order
  */
-public record Lesson(String title, String idea, int minutes, int nodes, List<Uid> uids, List<Page> pages) {
+public record Lesson(
+        String title, String idea, int minutes, int nodes, List<Uid> uids, OptionalInt seed, List<Page> pages) {
     public Lesson {
         uids = List.copyOf(uids);
         pages = List.copyOf(pages);
@@ -29,6 +32,11 @@ public record Lesson(String title, String idea, int minutes, int nodes, List<Uid
         public Page {
             ring = List.copyOf(ring);
             parts = List.copyOf(parts);
+        }
+
+        /** Returns whether the page has the title that the file format reserves for an exercise's solution. */
+        public boolean isSolution() {
+            return title.equalsIgnoreCase("Solution");
         }
     }
 
@@ -48,7 +56,7 @@ public record Lesson(String title, String idea, int minutes, int nodes, List<Uid
     /** Names the textbook term for what the lesson has shown. */
     public record Term(String text) implements Part {}
 
-    /** Asks for a prediction. The steps that follow show what happens. */
+    /** Asks for a prediction. The steps that follow show what happens. A number without choices is typed. */
     public record Question(String text, Measure measure, List<Choice> choices) implements Part {
         public Question {
             choices = List.copyOf(choices);

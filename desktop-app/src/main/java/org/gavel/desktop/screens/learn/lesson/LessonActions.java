@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.learn.lesson;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -10,6 +11,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.gavel.desktop.feed.ShortIds;
 import org.gavel.desktop.model.items.SampleItems;
 import org.gavel.node.text.Spelling;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -25,6 +27,8 @@ final class LessonActions {
     private static final long AUCTION_MS = 3_600_000;
     private static final String BIDDER = "Ada";
     private static final String SELLER = "Sam";
+    private static final String IDLE = "all idle nodes";
+    private static final String ALL_FOLLOWERS = "all followers";
     private static final int FOLLOWERS = 3;
     private static final double NS_PER_MS = 1e6;
 
@@ -72,6 +76,7 @@ final class LessonActions {
                     "lose the next bid sent to (\\p{Lu}\\p{L}*)",
                     found -> loseNextBid(found.group(1))),
             form("let all candidates start together", "let all candidates start together", found -> together()),
+            form("let WHO start the election", "let (.+) start the election", found -> initiators(found.group(1))),
             form("watch as Ben", "watch as (\\p{Lu}\\p{L}*)", found -> watch(found.group(1))),
             form("show the logs", "show the logs", found -> show(LogsDiagram::new)),
             form("show the views", "show the views", found -> show(ViewsDiagram::new)),
@@ -300,7 +305,7 @@ final class LessonActions {
     private static LessonAction addNode(String digits) {
         return toNodes(
                 " started, with the ID " + digits + ".",
-                cluster -> List.of(cluster.world().startNode(LessonReader.uid(digits))),
+                cluster -> List.of(cluster.world().startNode(ShortIds.parse(digits))),
                 (cluster, nodes) -> {});
     }
 
@@ -314,12 +319,23 @@ final class LessonActions {
 
     /** The candidates are an auction's followers if the lesson has an auction, and otherwise the idle nodes. */
     private static LessonAction together() {
-        return once(
-                "",
-                cluster -> cluster.startTogether(
-                        selector(cluster.auctionId().isEmpty() ? "all idle nodes" : "all followers")
-                                .in(cluster)
-                                .size()));
+        return cluster ->
+                initiators(cluster.auctionId().isEmpty() ? IDLE : ALL_FOLLOWERS).begin(cluster);
+    }
+
+    /** The election is the auctioneer's if a follower is to start it, and otherwise the manager's. */
+    private static LessonAction initiators(String text) {
+        NodeSelector selector = selector(text);
+        return once("", cluster -> {
+            List<SimulatedNode> chosen = selector.in(cluster);
+            List<SimulatedNode> followers = selector(ALL_FOLLOWERS).in(cluster);
+            List<SimulatedNode> candidates = Collections.disjoint(chosen, followers)
+                    ? selector(IDLE).in(cluster).stream()
+                            .filter(node -> node.inside().isMember())
+                            .toList()
+                    : followers;
+            new Initiators(cluster.world(), candidates, chosen).arm();
+        });
     }
 
     private static LessonAction watch(String name) {

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.desktop.feed.ShortIds;
 import org.gavel.desktop.model.items.SampleItems;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -40,7 +41,6 @@ final class LessonCluster implements ElectionAccount.Names {
     private static final int SHOWN_FIRST = 0x1000;
 
     private static final int SHOWN_COUNT = 0xf000;
-    private static final int SHOWN_SHIFT = 48;
 
     /** A bid and its answer. */
     record Bid(SimulatedClient bidder, long cents, CompletableFuture<BidResult> answer) {
@@ -134,11 +134,6 @@ final class LessonCluster implements ElectionAccount.Names {
 
     // ---------------------------------------------------------------- the network
 
-    /** Makes this many candidates start the next election together. */
-    void startTogether(int candidates) {
-        wiretap.delayTokensUntil(candidates);
-    }
-
     /** Loses the next datagram that multicasts a bid to this client. */
     void loseNextBidTo(String client) {
         losesDatagrams = true;
@@ -202,7 +197,7 @@ final class LessonCluster implements ElectionAccount.Names {
     }
 
     private Uid randomUid() {
-        return new Uid((long) (SHOWN_FIRST + random.nextInt(SHOWN_COUNT)) << SHOWN_SHIFT);
+        return ShortIds.of(SHOWN_FIRST + random.nextInt(SHOWN_COUNT));
     }
 
     private boolean isTaken(Uid uid) {

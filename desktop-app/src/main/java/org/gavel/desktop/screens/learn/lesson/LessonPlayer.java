@@ -75,12 +75,15 @@ public final class LessonPlayer {
     private Question question;
     private String questionText;
     private List<Choice> choices = List.of();
-    private Choice prediction;
+    private final List<Pending> pending = new ArrayList<>();
     private Boolean right;
     /** The page on which the present cluster was formed. */
     private int firstPage;
     /** What has been done to the present cluster, and when. */
     private final List<Input> inputs = new ArrayList<>();
+
+    /** A prediction whose outcome is not known yet. */
+    private record Pending(Question question, String text, Choice choice) {}
 
     private record Input(RunPosition position, BiConsumer<LessonPlayer, World> action) {}
 
@@ -181,11 +184,11 @@ public final class LessonPlayer {
 
     // ---------------------------------------------------------------- the student's input
 
-    /** Records a prediction. The call is ignored unless a question is open and this is one of its choices. */
+    /** Records a prediction. The call is ignored unless a question is open and allows this choice. */
     public void predict(Choice choice) {
-        if (state == State.ASKING && choices.contains(choice)) {
+        if (state == State.ASKING && (choices.isEmpty() || choices.contains(choice))) {
             note((copy, world) -> copy.predict(choice));
-            prediction = choice;
+            pending.add(new Pending(question, questionText, choice));
             choices = List.of();
             cluster.asked();
             advance();
@@ -265,13 +268,15 @@ public final class LessonPlayer {
         state = State.READING;
         while (state == State.READING && part < now.parts().size()) {
             Part next = now.parts().get(part++);
-            if (!(next instanceof Step)) {
-                checkPrediction();
+            boolean sharesSteps =
+                    next instanceof Question && part > 1 && now.parts().get(part - 2) instanceof Question;
+            if (!(next instanceof Step) && !sharesSteps) {
+                checkPredictions();
             }
             show(next);
         }
         if (state == State.READING) {
-            checkPrediction();
+            checkPredictions();
         }
         simulator.setFastForward(state == State.PLAYING && step.action().canFastForward());
         publish();
@@ -314,28 +319,36 @@ public final class LessonPlayer {
         }
     }
 
-    /** Compares the pending prediction, if there is one, with the measured outcome. */
-    private void checkPrediction() {
-        if (prediction == null) {
-            return;
+    /** Compares the pending predictions with the measured outcomes. They count as right only if all are. */
+    private void checkPredictions() {
+        if (!pending.isEmpty()) {
+            right = true;
+            pending.forEach(each -> right &= check(each));
+            pending.clear();
         }
-        Measured measured = question.measure().in(cluster);
-        right = prediction.matches(measured.value());
-        String found = question.measure().kind() == Measure.Kind.TRUTH ? "" : " It was " + measured.text() + ".";
-        lines.add(
-                right
-                        ? Line.of(Kind.RIGHT, "You predicted: " + prediction.text() + ". That is correct." + found)
-                        : Line.of(
-                                Kind.WRONG,
-                                "You predicted: " + prediction.text() + ". The outcome was different." + found));
+    }
+
+    private boolean check(Pending prediction) {
+        Measure measure = prediction.question().measure();
+        Measured measured = measure.in(cluster);
+        String predicted = prediction.choice().text();
+        boolean matches = prediction.choice().matches(measured.value());
+        lines.add(Line.of(
+                matches ? Kind.RIGHT : Kind.WRONG,
+                "You predicted: " + predicted + (matches ? ". That is correct." : ". The outcome was different.")
+                        + (measure.kind() == Measure.Kind.TRUTH ? "" : " It was " + measured.text() + ".")));
         Prediction made = new Prediction(
-                lesson.pages().get(page).title(), questionText, prediction.text(), outcome(measured), right);
+                lesson.pages().get(page).title(),
+                prediction.text(),
+                predicted,
+                outcome(prediction.question(), measured),
+                matches);
         predictions = Stream.concat(predictions.stream(), Stream.of(made)).toList();
-        prediction = null;
+        return matches;
     }
 
     /** A yes or no is given in the words of its choice, because the question may be phrased the other way round. */
-    private String outcome(Measured measured) {
+    private static String outcome(Question question, Measured measured) {
         return question.choices().stream()
                 .filter(choice -> question.measure().kind() == Measure.Kind.TRUTH && choice.matches(measured.value()))
                 .map(Choice::text)

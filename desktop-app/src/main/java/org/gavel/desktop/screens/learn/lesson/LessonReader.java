@@ -7,10 +7,12 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.gavel.desktop.feed.ShortIds;
 import org.gavel.desktop.screens.learn.lesson.Lesson.Page;
 import org.gavel.desktop.screens.learn.lesson.Lesson.Part;
 import org.gavel.desktop.screens.learn.lesson.Lesson.Question;
@@ -27,6 +29,7 @@ import org.gavel.protocol.identity.Uid;
  */
 public final class LessonReader {
     public static final int NODES_MAX = 24;
+    public static final int SEED_MAX = 9_999;
     private static final int NODES = 5;
     private static final int NODES_MIN = 3;
     private static final int MINUTES = 5;
@@ -37,13 +40,12 @@ public final class LessonReader {
     private static final String TERM = "Term";
 
     private static final String RING = "Ring";
+    private static final String SEED = "Seed";
     /** Blocks of these kinds may continue over several lines. */
     private static final Set<String> MULTILINE = Set.of("", "-", "Idea", "Ask", "Right", "Wrong", TERM);
 
     private static final Pattern KEYWORD_LINE = Pattern.compile("(\\p{L}+):(?:\\s+(.*))?");
     private static final Pattern UIDS = Pattern.compile("(?i)[0-9a-f]{4}(?:[,\\s]+[0-9a-f]{4})+");
-    private static final int HEX = 16;
-    private static final int SHOWN_SHIFT = 48;
     private static final Pattern LISTED = Pattern.compile("[-*+]\\s+(.*)");
 
     /** A line together with its continuation lines. */
@@ -69,6 +71,7 @@ public final class LessonReader {
     private int minutes = MINUTES;
     private int nodes = NODES;
     private List<Uid> uids = List.of();
+    private OptionalInt seed = OptionalInt.empty();
     private String pageTitle = "";
     private List<Uid> ring = List.of();
     private List<Part> parts = new ArrayList<>();
@@ -100,7 +103,8 @@ public final class LessonReader {
         if (reader.pages.isEmpty()) {
             throw new LessonFormatException(0, "the lesson is empty; write its text below the title");
         }
-        return new Lesson(reader.title, reader.idea, reader.minutes, reader.nodes, reader.uids, reader.pages);
+        return new Lesson(
+                reader.title, reader.idea, reader.minutes, reader.nodes, reader.uids, reader.seed, reader.pages);
     }
 
     // ---------------------------------------------------------------- lines
@@ -152,6 +156,7 @@ public final class LessonReader {
         }
         String text = word.group(2) == null ? "" : word.group(2);
         if (word.group(1).equals(TERM)
+                || word.group(1).equals(SEED) && text.matches("-?\\d+")
                 || word.group(1).equals(RING) && UIDS.matcher(text).matches()) {
             return new Block(number, word.group(1), text);
         }
@@ -177,7 +182,7 @@ public final class LessonReader {
         if (!ofQuestion) {
             endQuestion();
         }
-        if (unansweredQuestion != null && !block.word.equals("Do")) {
+        if (unansweredQuestion != null && !block.word.equals("Do") && !block.word.equals("Ask")) {
             throw new LessonFormatException(
                     unansweredQuestion.line,
                     "a question must be followed by an action that answers it; add a line such as 'Do: kill the manager'");
@@ -192,6 +197,7 @@ public final class LessonReader {
             case "Idea" -> idea = block.text();
             case "Minutes" -> minutes = number(block, 1, MINUTES_MAX);
             case "Nodes" -> nodes(block);
+            case SEED -> seed = OptionalInt.of(number(block, 1, SEED_MAX));
             case RING -> ring = uids(block);
             case TERM -> parts.add(new Lesson.Term(filled(block, block.text())));
             case "Ask" -> currentQuestion = block;
@@ -233,21 +239,15 @@ public final class LessonReader {
     }
 
     private static List<Uid> uids(Block block) throws LessonFormatException {
-        List<Uid> uids = Stream.of(block.text().split("\\W+"))
+        List<String> ids = Stream.of(block.text().toLowerCase(Locale.ROOT).split("\\W+"))
                 .distinct()
-                .map(LessonReader::uid)
                 .toList();
-        if (uids.size() < NODES_MIN || uids.size() > NODES_MAX || uids.contains(Uid.NOBODY)) {
+        if (ids.size() < NODES_MIN || ids.size() > NODES_MAX || ids.contains("0000")) {
             throw new LessonFormatException(
                     block.line,
                     "there must be " + NODES_MIN + " to " + NODES_MAX + " different node IDs, none of them 0000");
         }
-        return uids;
-    }
-
-    /** Returns the node ID that begins with these four hexadecimal digits. */
-    static Uid uid(String digits) {
-        return new Uid(Long.parseLong(digits, HEX) << SHOWN_SHIFT);
+        return ids.stream().map(ShortIds::parse).toList();
     }
 
     private interface Parser<T> {
@@ -349,7 +349,7 @@ public final class LessonReader {
         String gap =
                 switch (measure.kind()) {
                     case NODE -> "";
-                    case NUMBER -> Choice.gap(choices);
+                    case NUMBER -> choices.isEmpty() ? "" : Choice.gap(choices);
                     case TRUTH ->
                         choices.size() == 2
                                         && choices.get(0).min()

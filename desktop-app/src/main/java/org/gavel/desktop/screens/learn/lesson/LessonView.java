@@ -9,7 +9,7 @@ import java.util.List;
  * @param pages the number of pages
  * @param title the page's title; may be empty
  * @param lines the page's content so far
- * @param choices the predictions on offer; empty unless a question is open
+ * @param choices the predictions on offer; empty unless a question is open, or if it asks for a typed number
  * @param state what the lesson is waiting for
  * @param diagrams the frames of the lesson's diagrams so far
  */

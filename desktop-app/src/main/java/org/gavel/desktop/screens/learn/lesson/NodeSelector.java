@@ -13,11 +13,13 @@ import org.gavel.node.verification.simulation.World;
 /** Selects nodes by a phrase in a lesson, such as 'the manager', 'the largest follower', '2 idle nodes' or 'them'. */
 final class NodeSelector {
     static final String USAGE =
-            "the manager, the manager's successor, the auctioneer, a follower, 2 followers, the largest follower, the smallest idle node, all nodes, 'it' or 'them' for the previous nodes, "
+            "the manager, the manager's successor, the auctioneer, a follower, 2 followers, the largest follower, the smallest idle node, all nodes, node 7000, 'it' or 'them' for the previous nodes, "
                     + "or several of these joined by 'and'";
     private static final Pattern PHRASE =
             Pattern.compile("(?i)(?<one>the|an?|\\d{1,3}|all)(?:\\s+(?<size>largest|smallest))?\\s+"
                     + "(?<kind>manager|auctioneer|followers?|idle nodes?|nodes?)");
+
+    private static final Pattern BY_ID = Pattern.compile("(?i)node ([0-9a-f]{4})");
 
     private interface Picker {
         List<SimulatedNode> of(LessonCluster cluster, boolean stopped);
@@ -57,6 +59,15 @@ final class NodeSelector {
         }
         if (text.equalsIgnoreCase("the manager's successor")) {
             return Optional.of(new NodeSelector((cluster, stopped) -> managersSuccessor(cluster), true, false));
+        }
+        Matcher id = BY_ID.matcher(text);
+        if (id.matches()) {
+            return Optional.of(new NodeSelector(
+                    (cluster, stopped) -> all("nodes", cluster, stopped).stream()
+                            .filter(node -> node.uid().shortForm().equalsIgnoreCase(id.group(1)))
+                            .toList(),
+                    true,
+                    false));
         }
         Matcher phrase = PHRASE.matcher(text);
         return phrase.matches() ? of(phrase) : Optional.empty();

@@ -1,11 +1,8 @@
 package org.gavel.desktop.screens.learn.lesson;
 
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.gavel.node.verification.simulation.World;
@@ -19,11 +16,8 @@ import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageCodec;
 import org.gavel.protocol.wire.SurveyCodec;
 
-/** Reads the datagrams on a lesson's network, and loses or delays those that the lesson picks. */
+/** Reads the datagrams on a lesson's network, and loses those that the lesson picks. */
 final class Wiretap {
-    /** A node skips its successor after 200 ms without an acknowledgement, so no token is delayed for that long. */
-    private static final long TOKEN_DELAY_MS_MAX = 150;
-
     /**
      * A datagram that leaves its sender.
      *
@@ -39,11 +33,7 @@ final class Wiretap {
     private final World world;
     private final Consumer<Datagram> listener;
     private final MessageCodec codec = new MessageCodec();
-    private final List<Sent> delayed = new ArrayList<>();
-    private final Set<String> tokenSenders = new HashSet<>();
     private final List<Predicate<Datagram>> toLose = new ArrayList<>();
-    /** Tokens are delayed until this many nodes have sent one; 0 if they are not delayed. */
-    private int awaitedSenders;
 
     Wiretap(World world, Consumer<Datagram> listener) {
         this.world = world;
@@ -56,43 +46,14 @@ final class Wiretap {
         toLose.add(which);
     }
 
-    /** Delays the next election's tokens until this many nodes have sent their own, so that all are initiators. */
-    void delayTokensUntil(int senders) {
-        awaitedSenders = senders;
-        tokenSenders.clear();
-    }
-
     private boolean intercept(Sent sent) {
         if (SurveyCodec.isSurvey(sent.datagram(), sent.length())) {
             return false;
         }
         Datagram datagram = read(sent);
-        if (awaitedSenders > 0 && datagram.first(Message.Token.class).isPresent()) {
-            delay(sent);
-            return true;
-        }
         boolean lost = toLose.removeIf(which -> which.test(datagram));
         listener.accept(new Datagram(datagram.from(), datagram.to(), datagram.header(), datagram.messages(), lost));
         return lost;
-    }
-
-    private void delay(Sent sent) {
-        if (delayed.isEmpty()) {
-            world.in(TOKEN_DELAY_MS_MAX, this::release);
-        }
-        byte[] bytes = Arrays.copyOf(sent.datagram(), sent.length());
-        delayed.add(new Sent(sent.from(), sent.to(), bytes, bytes.length, sent.ordinal()));
-        if (tokenSenders.add(sent.from().name()) && tokenSenders.size() == awaitedSenders) {
-            world.in(0, this::release);
-        }
-    }
-
-    private void release() {
-        if (!delayed.isEmpty()) {
-            awaitedSenders = 0;
-            delayed.forEach(sent -> sent.from().send(sent.to(), sent.datagram(), sent.length()));
-            delayed.clear();
-        }
     }
 
     private Datagram read(Sent sent) {

@@ -92,7 +92,8 @@ class LessonReaderTest {
         % T|Ask: How many?|Answer: messages|- up to 5|Do: kill the manager; line 2: no choice matches 6; add one, such as '6 or more'
         % T|Ask: Is it?|Answer: the bid is kept|- maybe; line 4: 'maybe' must begin with 'yes' or 'no'
         % T|Ask: Is it?|Answer: the bid is kept|- yes|Do: kill the manager; line 2: this question needs both choices
-        % T|% U; line 2: a lesson has one title
+        % T|Seed: 0; line 2: 'Seed:' takes a number from 1 to 9999, not '0'
+                    % T|% U; line 2: a lesson has one title
         % T; the lesson is empty
         """)
     void shouldReportTheLineAndTheRemedy(String text, String sentence) {

@@ -72,7 +72,23 @@ class LessonsTest {
     private int summaries;
 
     static List<String> lessons() {
-        return LessonLibrary.names();
+        return LessonLibrary.names().stream()
+                .filter(name -> !exercises().contains(name))
+                .toList();
+    }
+
+    /** An exercise has a solution instead of a question. */
+    static List<String> exercises() {
+        return LessonLibrary.names().stream()
+                .filter(name -> LessonLibrary.builtIn(name).pages().stream().anyMatch(Lesson.Page::isSolution))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @MethodSource("exercises")
+    void shouldSetUpAnExerciseWithoutTrouble(String name) {
+        play(LessonLibrary.builtIn(name), 1);
+        assertThat(texts).noneMatch(text -> text.contains("nobody"));
     }
 
     @Test
@@ -82,7 +98,7 @@ class LessonsTest {
                 .toURI());
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files.map(file -> file.getFileName().toString()).filter(name -> name.endsWith(".md")))
-                    .containsExactlyInAnyOrderElementsOf(lessons());
+                    .containsExactlyInAnyOrderElementsOf(LessonLibrary.names());
         }
     }
 
