@@ -113,7 +113,7 @@ class DesktopArchitectureTest {
             }
         }
         assertThat(names.stream().filter(name -> names.indexOf(name) != names.lastIndexOf(name)).distinct())
-            .containsExactlyInAnyOrder("Bidder.java", "Operation.java", "Recorder.java", "Verdicts.java");
+            .containsExactlyInAnyOrder("Bidder.java", "Operation.java", "Recorder.java");
     }
 
     @Test

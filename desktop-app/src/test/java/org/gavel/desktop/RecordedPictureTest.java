@@ -26,6 +26,7 @@ import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.SaveDialog;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.Tag;
@@ -76,7 +77,7 @@ class RecordedPictureTest {
                         feed.nowMs(), new Uid(1), "election", "started", 1, Uid.NOBODY, "election " + second));
             }
             if (second == seconds && end.equals("a node is lost")) {
-                feed.lose(Statuses.member(2, 3), "its process has ended");
+                feed.lose(Statuses.member(2, 3), DownCause.CRASHED);
             }
             if (second == seconds && end.equals("nobody is heard")) {
                 feed.pass(60_000);

@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
@@ -24,8 +25,6 @@ public final class FeedBuffer {
     public static final int REMEMBERED_MAX = 100_000;
     /** Nodes remembered, lost ones included: a cluster has up to 100, and each may come back under another uid. */
     public static final int NODES_MAX = 512;
-    /** The reason why a node is lost when the user has cut its power. Recordings store it. */
-    public static final String POWER_CUT = "its power was cut";
     /** A status that arrives this soon after a power cut was sent before it. */
     private static final long IN_FLIGHT_MS = 1_000;
     /** A node that has not rejoined the ring after this time is shown as what it is: dead, or waiting for a quorum. */
@@ -62,13 +61,13 @@ public final class FeedBuffer {
         }
         if (known == null || known.status().incarnation() <= status.incarnation()) {
             boolean starting = power == NodePower.STARTING && !status.isMember();
-            nodes.put(status.uid(), new NodeReport(status, nowMs, 0, "", starting ? NodePower.STARTING : NodePower.ON));
+            nodes.put(status.uid(), NodeReport.heard(status, nowMs, starting ? NodePower.STARTING : NodePower.ON));
         }
     }
 
     /** Records that the user cut a node's power, so that nobody has to wait for its heartbeats to be missed. */
     public synchronized void poweredOff(String uid, long nowMs) {
-        nodes.computeIfPresent(uid, (key, known) -> new NodeReport(known.status(), known.heardMs(), nowMs, POWER_CUT, NodePower.OFF));
+        nodes.computeIfPresent(uid, (key, known) -> new NodeReport(known.status(), known.heardMs(), nowMs, DownCause.POWER_OFF, NodePower.OFF));
     }
 
     /** Records that the user started a node again. It is starting until it reports that it is a member of the ring. */
@@ -113,10 +112,10 @@ public final class FeedBuffer {
     }
 
     /** This start of a node is not heard any more; a later start, if one is known, is not meant. */
-    public synchronized void lost(String uid, long incarnation, String why, long nowMs) {
+    public synchronized void lost(String uid, long incarnation, DownCause cause, long nowMs) {
         NodeReport known = nodes.get(uid);
         if (known != null && known.status().incarnation() == incarnation && !known.isLost()) {
-            nodes.put(uid, new NodeReport(known.status(), known.heardMs(), nowMs, why, NodePower.ON));
+            nodes.put(uid, new NodeReport(known.status(), known.heardMs(), nowMs, cause, NodePower.ON));
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConsoleAccess;
@@ -24,8 +25,10 @@ final class LiveCommands implements NodeCommands {
     private final ConsoleAccess console;
     private final LocalNodes local;
     private final FeedBuffer buffer;
+    private final Supplier<String> user;
 
-    LiveCommands(AuctionHouse house, ConsoleAccess console, LocalNodes local, FeedBuffer buffer) {
+    LiveCommands(AuctionHouse house, ConsoleAccess console, LocalNodes local, FeedBuffer buffer, Supplier<String> user) {
+        this.user = user;
         this.buffer = buffer;
         this.house = house;
         this.console = console;
@@ -40,7 +43,7 @@ final class LiveCommands implements NodeCommands {
     @Override
     public CompletableFuture<Void> inject(Map<Uid, InjectedFault> plan) {
         Map<NodeRef, InjectedFault> faults = new LinkedHashMap<>();
-        known().filter(node -> plan.containsKey(node.uid())).forEach(node -> faults.put(node, plan.get(node.uid())));
+        known().filter(node -> plan.containsKey(node.uid())).forEach(node -> faults.put(node, plan.get(node.uid()).causedBy(user.get())));
         return console.call(each -> each.inject(faults));
     }
 

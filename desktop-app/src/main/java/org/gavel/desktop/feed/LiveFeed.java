@@ -26,6 +26,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.WatchListener;
@@ -69,7 +70,7 @@ public final class LiveFeed implements ClusterFeed {
         this.host = host;
         this.house = new RenamableClient(history.record(journal.observe(house), settings.bidder()));
         this.localNodes = localNodes;
-        this.commands = new LiveCommands(house, console, localNodes, buffer);
+        this.commands = new LiveCommands(house, console, localNodes, buffer, () -> settings().name());
         closeWith(console::close);
         LinkLayer[] links = new LinkLayer[1];
         watcher = new ClusterWatcher(host, (self, listener) -> {
@@ -318,8 +319,8 @@ public final class LiveFeed implements ClusterFeed {
         }
 
         @Override
-        public void onLost(NodeRef node, String why) {
-            buffer.lost(node.uid().toString(), node.incarnation(), why, host.wallClockMs());
+        public void onLost(NodeRef node, DownCause cause) {
+            buffer.lost(node.uid().toString(), node.incarnation(), cause, host.wallClockMs());
         }
     }
 }

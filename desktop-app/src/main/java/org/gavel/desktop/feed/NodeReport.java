@@ -1,6 +1,7 @@
 package org.gavel.desktop.feed;
 
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.wire.InjectedFault;
 
@@ -10,10 +11,15 @@ import org.gavel.protocol.wire.InjectedFault;
  * @param status the last status that the node sent
  * @param heardMs when that status arrived, by the feed's clock
  * @param lostMs since when the node has been unreachable, by the feed's clock; 0 while it is reachable
- * @param lostWhy the reason for that; empty while the node is reachable
+ * @param lostCause how the node went down; SILENT while it is reachable
  * @param power whether the node is switched off or starting
  */
-public record NodeReport(NodeStatus status, long heardMs, long lostMs, String lostWhy, NodePower power) {
+public record NodeReport(NodeStatus status, long heardMs, long lostMs, DownCause lostCause, NodePower power) {
+    /** Creates the report of a node that is reachable. */
+    public static NodeReport heard(NodeStatus status, long heardMs, NodePower power) {
+        return new NodeReport(status, heardMs, 0, DownCause.SILENT, power);
+    }
+
     /** Returns the number of the group whose auction a node serves, or 0 if it names none. */
     public static long auctionGroup(NodeStatus status) {
         if (status.auctionId().isEmpty()
@@ -42,6 +48,6 @@ public record NodeReport(NodeStatus status, long heardMs, long lostMs, String lo
     }
 
     NodeReport with(NodePower newPower) {
-        return new NodeReport(status, heardMs, lostMs, lostWhy, newPower);
+        return new NodeReport(status, heardMs, lostMs, lostCause, newPower);
     }
 }

@@ -23,6 +23,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.WatchListener;
 import org.gavel.protocol.trace.TraceEvent;
@@ -216,8 +217,7 @@ final class SimulatedRun {
                         && node.status().inm().isEmpty();
                 reports.put(
                         uid,
-                        new NodeReport(
-                                node.status(), wallClockMs(), 0, "", starting ? NodePower.STARTING : NodePower.ON));
+                        NodeReport.heard(node.status(), wallClockMs(), starting ? NodePower.STARTING : NodePower.ON));
             } else if (heard != null) {
                 long atMs = diedMs.getOrDefault(node, heard.heardMs());
                 boolean off = heard.power() == NodePower.OFF;
@@ -227,7 +227,7 @@ final class SimulatedRun {
                                 node.status(),
                                 atMs,
                                 atMs,
-                                off ? FeedBuffer.POWER_CUT : "its process has exited",
+                                DownCause.CRASHED.refinedBy(heard.lostCause()),
                                 off ? NodePower.OFF : NodePower.ON));
             }
         }
@@ -283,8 +283,8 @@ final class SimulatedRun {
         }
 
         @Override
-        public void onLost(NodeRef node, String why) {
-            buffer.lost(node.uid().toString(), node.incarnation(), why, watcherHost.wallClockMs());
+        public void onLost(NodeRef node, DownCause cause) {
+            buffer.lost(node.uid().toString(), node.incarnation(), cause, watcherHost.wallClockMs());
         }
     }
 }

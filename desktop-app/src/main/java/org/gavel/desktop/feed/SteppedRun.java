@@ -64,7 +64,7 @@ final class SteppedRun {
             for (NodeReport exact : run.exactReports()) {
                 NodeStatus status = exact.status();
                 if (exact.isLost()) {
-                    run.buffer().lost(status.uid(), status.incarnation(), exact.lostWhy(), exact.lostMs());
+                    run.buffer().lost(status.uid(), status.incarnation(), exact.lostCause(), exact.lostMs());
                 } else {
                     run.buffer().status(status, exact.heardMs());
                 }

@@ -6,12 +6,12 @@ import java.util.TreeMap;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.client.status.KeptDownNode;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.wire.InjectedFault;
 
 /** Makes reports for the nodes that the app knows only from others. */
 public final class UnheardNodes {
-    private static final String WHY = "it has exited, and is kept down";
     private static final NodeStatus.Details NO_DETAILS = new NodeStatus.Details(
             true,
             0,
@@ -49,7 +49,7 @@ public final class UnheardNodes {
                                 status(info, "", "", "", NO_DETAILS).withFaults(faults),
                                 market.atMs(),
                                 market.atMs(),
-                                WHY,
+                                DownCause.CRASHED,
                                 NodePower.ABSENT));
             } else if (known.isLost()
                     && known.lostMs() < market.atMs()
@@ -58,7 +58,11 @@ public final class UnheardNodes {
                 all.put(
                         node.uid(),
                         new NodeReport(
-                                known.status().withFaults(faults), known.heardMs(), known.lostMs(), WHY, NodePower.ON));
+                                known.status().withFaults(faults),
+                                known.heardMs(),
+                                known.lostMs(),
+                                DownCause.CRASHED,
+                                NodePower.ON));
             }
         }
         return List.copyOf(all.values());

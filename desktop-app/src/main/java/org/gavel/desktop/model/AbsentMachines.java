@@ -13,6 +13,7 @@ import org.gavel.desktop.feed.UnheardNodes;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.status.Duty;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.StatusReports;
 import org.gavel.protocol.replication.GroupReport;
@@ -23,8 +24,6 @@ import org.gavel.protocol.replication.Replicas;
  * status, so their reports are made from what the others say, and disappear when nobody waits for them any more.
  */
 final class AbsentMachines {
-    private static final String OFF = "it was already off when this app connected";
-    private static final String EXITED = "it had already exited when this app connected";
 
     private AbsentMachines() {}
 
@@ -66,7 +65,9 @@ final class AbsentMachines {
                 status,
                 frame.nowMs(),
                 frame.nowMs(),
-                voters.stream().anyMatch(voter -> voter.uid().equals(uid) && voter.hasCrashed()) ? EXITED : OFF,
+                voters.stream().anyMatch(voter -> voter.uid().equals(uid) && voter.hasCrashed())
+                        ? DownCause.CRASHED
+                        : DownCause.SILENT,
                 NodePower.ABSENT)));
         return reports;
     }

@@ -27,6 +27,7 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.NodeStatus.LogStatus;
 import org.gavel.protocol.text.PlainText;
@@ -53,7 +54,7 @@ public final class ClusterModel {
     private final ElectionTracker tracker = new ElectionTracker();
     private final NodeNameIndex nodeNames = new NodeNameIndex();
     private final Sides sides = new Sides();
-    private final Verdicts verdicts = new Verdicts();
+    private NodeHistory history = new NodeHistory();
     private final OwnReach reach = new OwnReach();
     private final SlowStarts starts = new SlowStarts();
     private final ElectionSource elections;
@@ -101,23 +102,25 @@ public final class ClusterModel {
         }
         elections.learnNames(frame.nodes(), frame.market());
         elections.addPastEvents(frame.remembered(), now);
+        reports.forEach((uid, report) -> history.add(report, names.get(Uid.parseHex(uid))));
+        frame.remembered().forEach(event -> history.add(event, now));
         for (int i = 0; i < frame.events().size(); i++) {
             TraceEvent event = frame.events().get(i);
             lastEvent = Sentences.isNews(event) ? event : lastEvent;
-            verdicts.absorb(event, now);
+            history.add(event, now);
             elections.add(event);
             if (i >= frame.past()) {
                 tracker.add(event, now);
             }
         }
         List<Election> finished = elections.until(now);
-        verdicts.forget(reports);
+        history.add(finished);
         reach.update(reports.values(), now);
         InstalledView newest = InstalledView.newest(speakers(reports, now), frame.market().status());
         List<NodeStatus> witnesses = reports.values().stream().filter(report -> ownHealth(report, now) == NodeHealth.ALIVE).map(NodeReport::status)
             .filter(status -> status.isMember()).toList();
         Set<String> acquitted = acquitted(reports, witnesses, now);
-        Map<String, Verdicts.Verdict> givenUp = givenUp(reports, witnesses, newest, now);
+        Map<String, MembersVerdict> givenUp = givenUp(reports, witnesses, newest, now);
         givenUp.keySet().removeAll(acquitted);
         Map<String, NodeHealth> health = health(reports, givenUp, now);
         acquitted.forEach(uid -> health.put(uid, NodeHealth.ALIVE));
@@ -131,7 +134,7 @@ public final class ClusterModel {
         ElectionsView known = new ElectionsView(finished, tracker.update(ReportedGroups.offices(nodes), finished, now, nodeNames), ElectionScene.NONE);
         ClusterView view = new ClusterView(now, connection(nodes), nodes, groups, ReportedGroups.ofManager(living), newest.id(), alive,
             sides.lasting(), banners, List.of(), known, lastEvent, Sentences.of(lastEvent, names),
-            heardMs < 0 ? -1 : Math.max(0, now - heardMs), rate.perSecond(), frame.eventsDropped(), frame.market(), power, accounts);
+            heardMs < 0 ? -1 : Math.max(0, now - heardMs), rate.perSecond(), frame.eventsDropped(), frame.market(), power, accounts, history.all());
         return InjectedFaults.of(view).partition().fromEachSide(view);
     }
 
@@ -154,7 +157,7 @@ public final class ClusterModel {
         tracker.clear();
         elections.clear();
         sides.clear();
-        verdicts.clear();
+        history = new NodeHistory();
         reach.clear();
         heardMs = -1;
         lastEvent = null;
@@ -180,9 +183,11 @@ public final class ClusterModel {
         Set<String> acquitted = new HashSet<>();
         for (NodeStatus node : contacts.areKnown() ? witnesses : List.<NodeStatus>of()) {
             Uid uid = Uid.parseHex(node.uid());
-            Set<String> accusers = new HashSet<>(verdicts.accusers(uid));
+            List<Witness> verdicts = history.open(uid).witnesses().stream().filter(Witness::hasVerdict).toList();
+            boolean crashed = history.open(uid).cause() == DownCause.SHUT_DOWN || !history.hasMoved(uid) && verdicts.stream().anyMatch(Witness::showsCrash);
+            Set<String> accusers = verdicts.stream().map(verdict -> verdict.uid().toString()).collect(Collectors.toCollection(HashSet::new));
             witnesses.stream().filter(other -> other.suspicions() != null && other.suspicions().contains(node.uid())).forEach(other -> accusers.add(other.uid()));
-            if (!accusers.isEmpty() && !isOverdue(reports.get(node.uid()), now) && !verdicts.showCrashOf(uid) && contacts.areCutOff(accusers)) {
+            if (!accusers.isEmpty() && !isOverdue(reports.get(node.uid()), now) && !crashed && contacts.areCutOff(accusers)) {
                 acquitted.add(node.uid());
             }
         }
@@ -198,15 +203,13 @@ public final class ClusterModel {
         return ageMs > heartbeatMs(status) + GRACE_MS;
     }
 
-    private Map<String, Verdicts.Verdict> givenUp(Map<String, NodeReport> reports, List<NodeStatus> members, InstalledView newest, long now) {
-        Set<Uid> witnesses = members.stream().map(status -> Uid.parseHex(status.uid())).collect(Collectors.toSet());
-        Map<String, Verdicts.Verdict> givenUp = new LinkedHashMap<>();
-        reports.forEach((uid, report) -> verdicts.on(report, witnesses, newest, isOverdue(report, now), ReportedGroups.hasSuccessor(report.status(), members))
-            .ifPresent(verdict -> givenUp.put(uid, verdict)));
+    private Map<String, MembersVerdict> givenUp(Map<String, NodeReport> reports, List<NodeStatus> members, InstalledView newest, long now) {
+        Map<String, MembersVerdict> givenUp = new LinkedHashMap<>();
+        reports.forEach((uid, report) -> MembersVerdict.on(report, history, members, newest, now).ifPresent(verdict -> givenUp.put(uid, verdict)));
         return givenUp;
     }
 
-    private static Map<String, NodeHealth> health(Map<String, NodeReport> reports, Map<String, Verdicts.Verdict> givenUp, long now) {
+    private static Map<String, NodeHealth> health(Map<String, NodeReport> reports, Map<String, MembersVerdict> givenUp, long now) {
         Map<String, NodeHealth> health = new LinkedHashMap<>();
         reports.forEach((uid, report) -> health.put(uid, report.isLost() || !givenUp.containsKey(uid) ? ownHealth(report, now) : givenUp.get(uid).health()));
         for (NodeReport witness : reports.values()) {
@@ -243,7 +246,7 @@ public final class ClusterModel {
 
     // ---------------------------------------------------------------- nodes
 
-    private List<NodeView> nodes(Map<String, NodeReport> reports, Map<Uid, String> names, Map<String, NodeHealth> health, Map<String, Verdicts.Verdict> givenUp, long now) {
+    private List<NodeView> nodes(Map<String, NodeReport> reports, Map<Uid, String> names, Map<String, NodeHealth> health, Map<String, MembersVerdict> givenUp, long now) {
         Map<String, NodeStatus> known = new LinkedHashMap<>();
         Map<String, NodeStatus> living = new LinkedHashMap<>();
         reports.forEach((uid, report) -> {
@@ -265,16 +268,19 @@ public final class ClusterModel {
         return nodes;
     }
 
-    /** Returns the app's own reason for a node being down, unless the other nodes know more. */
-    private static String why(NodeReport report, Verdicts.Verdict verdict) {
-        if (verdict == null) {
-            return report.lostWhy();
+    /** Returns what is known against a node, after noting the verdict by which it is dead. */
+    private NodeEpisode episode(Uid uid, NodeReport report, NodeHealth health, MembersVerdict verdict) {
+        if (report.power() == NodePower.ABSENT) {
+            return NodeEpisode.NONE.with(report.lostCause(), true);
+        } else if (health.isLiving()) {
+            return verdict == null ? history.open(uid) : history.open(uid).with(verdict.cause(), false);
+        } else if (verdict != null && verdict.cause() != DownCause.SHUT_DOWN) {
+            history.add(uid, new NodeSign.Down(verdict.sinceMs(), verdict.cause()));
         }
-        boolean knowsMore = Failure.of(verdict.why()).compareTo(Failure.of(report.lostWhy())) > 0;
-        return report.isLost() && !knowsMore ? report.lostWhy() : verdict.why();
+        return history.lastDown(uid);
     }
 
-    private NodeView node(NodeReport report, String name, Role role, NodeHealth health, Verdicts.Verdict verdict, Map<Served, LogCells> logs, boolean old, long now) {
+    private NodeView node(NodeReport report, String name, Role role, NodeHealth health, MembersVerdict verdict, Map<Served, LogCells> logs, boolean old, long now) {
         NodeStatus status = report.status();
         long age = Math.max(0, now - report.heardMs());
         Uid uid = Uid.parseHex(status.uid());
@@ -282,8 +288,9 @@ public final class ClusterModel {
         boolean electing = health.isLiving() && status.election() != null && !status.election().isEmpty() && !status.election().equals("IDLE");
         double beat = health.isLiving() ? Math.max(0, 1 - age / (double) heartbeatMs(status)) : 0;
         long downSinceMs = Math.min(report.isLost() ? report.lostMs() : now, verdict == null || health.isLiving() ? now : verdict.sinceMs());
+        NodeEpisode episode = episode(uid, report, health, verdict);
         return new NodeView(uid, name, role, status.auctionId(), health, electing, beat, age, Math.max(0, now - downSinceMs),
-            reach.why(status.uid(), why(report, verdict)), cells, status.caretaker(), status);
+            episode, reach.isOutOfReach(status.uid(), episode.cause()), cells, status.caretaker(), status);
     }
 
     private static Map<Served, LogCells> logs(Map<String, NodeReport> reports) {

@@ -37,10 +37,11 @@ import org.gavel.protocol.trace.TraceEvent;
  * @param market         items and auctions as the INM tells them
  * @param power          which nodes are switched off or starting
  * @param accounts       the leader, the voters and the state of each group
+ * @param episodes       the times in which nodes were down, oldest first
  */
 public record ClusterView(long nowMs, Connection connection, List<NodeView> nodes, List<GroupView> groups, Beliefs leaders, String viewId,
                           int alive, List<List<Uid>> sides, List<Banner> banners, List<TokenView> tokens, ElectionsView elections, TraceEvent lastEvent, String lastSentence, long feedAgeMs,
-                          double eventsPerS, long eventsDropped, Market market, PowerView power, Accounts accounts) {
+                          double eventsPerS, long eventsDropped, Market market, PowerView power, Accounts accounts, List<NodeEpisode> episodes) {
     /** What is heard. */
     public enum Connection {
         /** Nothing yet: perhaps there is no cluster. */
@@ -52,7 +53,7 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
     }
 
     public static final ClusterView EMPTY = new ClusterView(0, Connection.SEARCHING, List.of(), List.of(), Beliefs.NONE, "", 0,
-        List.of(), List.of(), List.of(), ElectionsView.NONE, null, "", -1, 0, 0, Market.NONE, PowerView.NONE, Accounts.of(List.of(), PowerView.NONE, Market.NONE));
+        List.of(), List.of(), List.of(), ElectionsView.NONE, null, "", -1, 0, 0, Market.NONE, PowerView.NONE, Accounts.of(List.of(), PowerView.NONE, Market.NONE), List.of());
 
     public ClusterView {
         nodes = List.copyOf(nodes);
@@ -65,7 +66,7 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
     /** Returns this view with other nodes and elections. */
     public ClusterView with(List<NodeView> newNodes, ElectionsView newElections) {
         return new ClusterView(nowMs, connection, newNodes, groups, leaders, viewId, alive, sides, banners, tokens, newElections, lastEvent, lastSentence, feedAgeMs,
-            eventsPerS, eventsDropped, market, power, accounts);
+            eventsPerS, eventsDropped, market, power, accounts, episodes);
     }
 
     public Optional<NodeView> node(Uid uid) {

@@ -11,6 +11,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
+import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.InjectedFault;
 import org.gavel.protocol.wire.InjectedFault.Kind;
 
@@ -19,8 +21,20 @@ public final class InjectedFaults {
     private static final int NAMES_MAX = 3;
     private static final long SAME_END_MS = 3_000;
 
-    /** One fault as a user has asked for it, which may concern many nodes. A partition may be one-way. */
-    public record Line(String text, long leftMs, boolean canHeal, boolean isPartition, boolean isKeptDown) {}
+    /** One fault as a user has asked for it, which may concern many nodes. A one-way partition has the kind MUTE. */
+    public record Line(String text, long leftMs, Kind kind) {
+        public boolean canHeal() {
+            return kind != Kind.PAUSE;
+        }
+
+        public boolean isPartition() {
+            return kind.separates();
+        }
+
+        public boolean isKeptDown() {
+            return kind == Kind.KEEP_DOWN;
+        }
+    }
 
     private record Hit(NodeView node, InjectedFault fault) {}
 
@@ -48,7 +62,7 @@ public final class InjectedFaults {
                 .map(InjectedFault::kind)
                 .toList();
         return power.of(node.uid()) == NodePower.ON
-                && Failure.of(node.why()) == Failure.SILENT
+                && node.cause() == DownCause.SILENT
                 && (kinds.contains(Kind.PAUSE) || kinds.contains(Kind.ISOLATE))
                 && !kinds.contains(Kind.KEEP_DOWN);
     }
@@ -60,7 +74,7 @@ public final class InjectedFaults {
             case KEEP_DOWN ->
                 view.power().of(node.uid()) == NodePower.ON || view.power().of(node.uid()) == NodePower.ABSENT;
             case PAUSE, ISOLATE -> view.power().of(node.uid()) == NodePower.ON;
-            case LOSE, DELAY -> node.health().isLiving() || Failure.of(node.why()) == Failure.SILENT;
+            case LOSE, DELAY -> node.health().isLiving() || node.cause() == DownCause.SILENT;
             default ->
                 node.seenMsAgo() <= ClusterModel.MISSED_BEATS * ClusterModel.heartbeatMs(node.status())
                         && (node.health().isLiving() || node.seenMsAgo() < node.downMs());
@@ -197,7 +211,15 @@ public final class InjectedFaults {
     private static void add(List<Line> lines, List<Hit> hits, String text) {
         hits.stream().mapToLong(hit -> hit.fault().forMs()).max().ifPresent(leftMs -> {
             Kind kind = hits.get(0).fault().kind();
-            lines.add(new Line(text, leftMs, kind != Kind.PAUSE, kind.separates(), kind == Kind.KEEP_DOWN));
+            String users = hits.stream()
+                    .map(hit -> PlainText.line(hit.fault().by()))
+                    .filter(user -> !user.isEmpty())
+                    .distinct()
+                    .collect(Collectors.joining(", "));
+            lines.add(new Line(
+                    users.isEmpty() ? text : text + " (by " + users + ")",
+                    leftMs,
+                    kind == Kind.DEAF ? Kind.MUTE : kind));
         });
     }
 

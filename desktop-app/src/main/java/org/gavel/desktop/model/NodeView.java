@@ -8,6 +8,7 @@ import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.log.LogCell;
 import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.StatusReports;
@@ -26,26 +27,38 @@ import org.gavel.protocol.wire.InjectedFault;
  * @param beat       what is left of the present heartbeat period: 1 just heard, 0 due
  * @param seenMsAgo  age of its last word, in ms
  * @param downMs     for how long it is known dead, in ms; 0 while it lives
- * @param why        why it counts as dead or suspected, as a sentence; empty if it does not
+ * @param episode    what is known against it, or {@link NodeEpisode#NONE}
+ * @param isOutOfReach it may be silent only because the app itself is cut off
  * @param cells      the last 8 entries of the log it serves, oldest first; empty while it serves none
  * @param readOnly   it leads its side without a majority
  * @param status     everything that it said last of itself
  */
 public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHealth health, boolean electing, double beat, long seenMsAgo,
-                       long downMs, String why, List<LogCell> cells, boolean readOnly, NodeStatus status) {
+                       long downMs, NodeEpisode episode, boolean isOutOfReach, List<LogCell> cells, boolean readOnly, NodeStatus status) {
     public NodeView {
         cells = List.copyOf(cells);
     }
 
     /** Returns this node with another part in an election. */
     public NodeView with(Role newRole, String newAuctionId, NodeHealth newHealth, boolean isElecting) {
-        return new NodeView(uid, name, newRole, newAuctionId, newHealth, isElecting, beat, seenMsAgo, downMs, why,
+        return new NodeView(uid, name, newRole, newAuctionId, newHealth, isElecting, beat, seenMsAgo, downMs, episode, isOutOfReach,
             newAuctionId.isEmpty() ? List.of() : cells, readOnly && newRole.leads(), status);
     }
 
-    /** Returns this node with the reason that an announced shutdown gives. */
-    public NodeView asShutDown() {
-        return new NodeView(uid, name, role, auctionId, health, electing, beat, seenMsAgo, downMs, Failure.SHUTDOWN_REASON, cells, readOnly, status);
+    /** Returns this node as one that went down in this way, whatever has become of it since. */
+    public NodeView downBy(DownCause cause) {
+        NodeEpisode ended = cause() == cause ? episode : NodeEpisode.NONE.with(cause, true);
+        return new NodeView(uid, name, role, auctionId, health, electing, beat, seenMsAgo, downMs, ended, false, cells, readOnly, status);
+    }
+
+    /** Returns how it went down. It is SILENT unless more than silence is known. */
+    public DownCause cause() {
+        return episode.cause();
+    }
+
+    /** Returns why it counts as down, or an empty string if it does not. */
+    public String why() {
+        return isOutOfReach ? "this computer does not hear it, and may be cut off itself" : episode.isDown() ? episode.reason() : "";
     }
 
     /** Returns whether it leads its auction. A node that is also the manager has that role, and only its log shows the other. */
@@ -85,12 +98,7 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHe
     }
 
     private NodeView about(NodeStatus part) {
-        return part == status ? this : new NodeView(uid, name, Role.of(part.duty()), part.auctionId(), health, electing, beat, seenMsAgo, downMs, why, List.of(), readOnly, part);
-    }
-
-    /** Returns whether it may be silent only because the app itself is cut off. */
-    public boolean isOutOfReach() {
-        return why.equals(OwnReach.WHY);
+        return part == status ? this : new NodeView(uid, name, Role.of(part.duty()), part.auctionId(), health, electing, beat, seenMsAgo, downMs, episode, isOutOfReach, List.of(), readOnly, part);
     }
 
     /** Returns whether its reports arrive. A node that the others have declared dead still counts if it has reported since. */
@@ -114,7 +122,7 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHe
         }
         if (switched == NodePower.OFF
                 || has(InjectedFault.Kind.KEEP_DOWN)
-                || !heard && Failure.of(why()) != Failure.SILENT) {
+                || !heard && cause() != DownCause.SILENT) {
             return NodePresence.DOWN;
         }
         if (has(InjectedFault.Kind.ISOLATE)) {

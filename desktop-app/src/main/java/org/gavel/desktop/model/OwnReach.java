@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.Set;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.feed.NodeReport;
+import org.gavel.protocol.monitor.DownCause;
 
 /** Notices when the app hears only a minority. Silence then says nothing about a node, and neither do verdicts. */
 final class OwnReach {
-    static final String WHY = "this computer does not hear it, and may be cut off itself";
-
     /** The app finds all running nodes again within this time of its return. */
     static final long RETURN_MS = 4 * ClusterModel.HEARTBEAT_MS;
 
@@ -33,17 +32,14 @@ final class OwnReach {
         long ageMs = nowMs - report.heardMs();
         return report.power() == NodePower.ON
                 && ClusterModel.isLate(report.status(), ageMs)
-                && Failure.of(report.lostWhy()) == Failure.SILENT
+                && report.lostCause() == DownCause.SILENT
                 && report.status().faultsAfter(ageMs).stream()
                         .noneMatch(fault -> fault.kind().silences());
     }
 
-    /** Returns the reason to show for a node, given the one that the reports suggest. */
-    String why(String uid, String reported) {
-        if (unheard.contains(uid) && Failure.of(reported) == Failure.SILENT) {
-            return WHY;
-        }
-        return reported.equals(WHY) ? "it is not responding" : reported; // A recording keeps a node's first reason.
+    /** Returns whether the node may be silent only because the app is cut off. */
+    boolean isOutOfReach(String uid, DownCause cause) {
+        return unheard.contains(uid) && cause == DownCause.SILENT;
     }
 
     void clear() {

@@ -13,6 +13,7 @@ import org.gavel.desktop.model.banner.LimitBanner;
 import org.gavel.desktop.model.banner.MachineRiskBanner;
 import org.gavel.protocol.client.status.GroupState;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.monitor.NodePresence;
 
@@ -100,12 +101,12 @@ final class Sides {
 
     /** Only silence that no injected fault explains can be the network's fault. */
     private static String whyNoneResponds(List<NodeView> all, GroupAccount ring, PowerView power) {
-        List<NodeView> silent = all.stream().filter(node -> Failure.of(node.why()) == Failure.SILENT).toList();
+        List<NodeView> silent = all.stream().filter(node -> node.cause() == DownCause.SILENT).toList();
         if (!silent.isEmpty()) {
             return silent.stream().allMatch(node -> InjectedFaults.isOnlySilenced(node, power)) ? "No node is responding because of the injected faults."
                 : "Connection lost: no node is responding. Check this computer's network, and then the other machines.";
         }
-        boolean crashed = all.stream().anyMatch(node -> Failure.of(node.why()) == Failure.CRASHED);
+        boolean crashed = all.stream().anyMatch(node -> node.cause() != DownCause.SHUT_DOWN);
         return (crashed ? "All nodes have stopped. " : "All nodes were shut down. ")
             + (ring.remedy().giveUp() ? "Too many logs are lost for a restart to help. Only nodes that run with --data keep their logs." : "Start them again to continue.");
     }

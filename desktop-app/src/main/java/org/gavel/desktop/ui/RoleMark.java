@@ -6,10 +6,10 @@ import javafx.scene.text.Text;
 import javafx.scene.text.TextBoundsType;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
+import org.gavel.protocol.monitor.DownCause;
 
 /** The small shape of a node's role, for headers, lists and legends. Its size follows the font size. */
 public final class RoleMark extends StackPane {
@@ -51,7 +51,7 @@ public final class RoleMark extends StackPane {
                 return UNKNOWN;
             }
             // If no node responds, silence proves nothing: this computer may be the one that is cut off.
-            if (node.health() == NodeHealth.DEAD && !(view.isStale() && Failure.of(node.why()) == Failure.SILENT)) {
+            if (node.health() == NodeHealth.DEAD && !(view.isStale() && node.cause() == DownCause.SILENT)) {
                 return CRASHED;
             }
             if (view.isStale()) {

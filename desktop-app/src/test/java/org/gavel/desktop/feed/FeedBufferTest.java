@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.LongStream;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
 import org.junit.jupiter.api.Test;
@@ -37,13 +38,13 @@ class FeedBufferTest {
     void shouldRememberALostNodeWithItsLastWordsUntilALaterStartSpeaks() {
         NodeStatus first = Statuses.member(1, 3);
         buffer.status(first, 100);
-        buffer.lost(first.uid(), first.incarnation(), "its port is gone", 250);
+        buffer.lost(first.uid(), first.incarnation(), DownCause.CRASHED, 250);
         NodeReport lost = buffer.take(300).nodes().get(0);
         assertThat(lost.isLost()).isTrue();
         assertThat(lost.status()).isEqualTo(first);
         assertThat(lost.lostMs()).isEqualTo(250);
         buffer.status(start(first, 2), 400);
-        buffer.lost(first.uid(), first.incarnation(), "late news of the first start", 450);
+        buffer.lost(first.uid(), first.incarnation(), DownCause.SILENT, 450);
         assertThat(buffer.take(500).nodes()).singleElement().matches(report -> !report.isLost() && report.status().incarnation() == 2);
     }
 

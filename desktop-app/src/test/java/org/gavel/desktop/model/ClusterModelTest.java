@@ -28,6 +28,7 @@ import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.client.status.MachineRisk;
 import org.gavel.protocol.monitor.Beliefs;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.wire.FailureCause;
@@ -75,7 +76,7 @@ class ClusterModelTest {
         view();
         NodeStatus active = Statuses.of(2, RING, "active", "lamp-3", null);
         feed.say(active);
-        feed.lose(active, "its port is gone");
+        feed.lose(active, DownCause.CRASHED);
         feed.pass(1_200);
         ClusterView view = view();
         assertThat(view.nodes()).extracting(NodeView::name).containsExactly("birch", "cedar", "amber", "delta", "ember", "fjord");
@@ -128,7 +129,7 @@ class ClusterModelTest {
         feed.pass(2_400);
         NodeView dead = node(2);
         assertThat(dead.health()).isEqualTo(NodeHealth.DEAD);
-        assertThat(dead.why()).isEqualTo("3 of 5 other nodes declared it dead");
+        assertThat(dead.why()).isEqualTo("3 other nodes declared it dead");
         feed.pass(500);
         assertThat(node(2).downMs()).isEqualTo(2_900);
         assertThat(view().alive()).isEqualTo(5);
@@ -160,7 +161,7 @@ class ClusterModelTest {
         assertThat(node(1).health()).isEqualTo(NodeHealth.SUSPECTED);
         feed.say(auctioneer(2, 2));
         assertThat(node(1).health()).isEqualTo(NodeHealth.DEAD);
-        assertThat(Failure.of(node(1).why())).isEqualTo(Failure.CRASHED);
+        assertThat(node(1).cause()).isEqualTo(DownCause.CRASHED);
     }
 
     @Test
@@ -192,32 +193,32 @@ class ClusterModelTest {
         feed.pass(100);
         feed.happen(TraceEvent.of(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber has shut down")
             .with(new Finding(FailureCause.SHUTDOWN, true, true)));
-        assertThat(Failure.of(node(2).why())).isEqualTo(Failure.SHUT_DOWN);
+        assertThat(node(2).cause()).isEqualTo(DownCause.SHUT_DOWN);
 
-        feed.lose(Statuses.member(2, RING), "its port is gone");
-        assertThat(Failure.of(node(2).why())).as("after the app has found the port closed").isEqualTo(Failure.SHUT_DOWN);
+        feed.lose(Statuses.member(2, RING), DownCause.CRASHED);
+        assertThat(node(2).cause()).as("after the app has found the port closed").isEqualTo(DownCause.SHUT_DOWN);
     }
 
     @Test
     void shouldRememberAShutdownAfterTheMemberThatReportedItHasGone() {
         reportNode2(new Finding(FailureCause.SHUTDOWN, true, true));
-        feed.lose(Statuses.member(2, RING), "its port is gone");
-        feed.lose(Statuses.member(1, RING), "its port is gone");
-        assertThat(Failure.of(node(2).why())).isEqualTo(Failure.SHUT_DOWN);
+        feed.lose(Statuses.member(2, RING), DownCause.CRASHED);
+        feed.lose(Statuses.member(1, RING), DownCause.CRASHED);
+        assertThat(node(2).cause()).isEqualTo(DownCause.SHUT_DOWN);
 
         feed.pass(100);
         feed.say(Statuses.member(2, RING));
         assertThat(node(2).health()).isEqualTo(NodeHealth.ALIVE);
-        feed.lose(Statuses.member(2, RING), "its port is gone");
-        assertThat(Failure.of(node(2).why())).as("the end of its next process").isEqualTo(Failure.CRASHED);
+        feed.lose(Statuses.member(2, RING), DownCause.CRASHED);
+        assertThat(node(2).cause()).as("the end of its next process").isEqualTo(DownCause.CRASHED);
     }
 
     @Test
     void shouldRememberAShutdownAfterTheNodeIsForgotten() {
         reportNode2(new Finding(FailureCause.SHUTDOWN, true, true));
-        feed.lose(Statuses.member(2, RING), "its port is gone");
+        feed.lose(Statuses.member(2, RING), DownCause.CRASHED);
         reportNode2(new Finding(FailureCause.FORGOTTEN, true, true));
-        assertThat(Failure.of(node(2).why())).isEqualTo(Failure.SHUT_DOWN);
+        assertThat(node(2).cause()).isEqualTo(DownCause.SHUT_DOWN);
     }
 
     @Test
@@ -328,7 +329,7 @@ class ClusterModelTest {
         feed.pass(5_000);
         assertThat(view().isStale()).isTrue();
         for (int i = 0; i < RING; i++) {
-            feed.lose(Statuses.member(i, RING), "not heard");
+            feed.lose(Statuses.member(i, RING), DownCause.SILENT);
         }
         feed.pass(ClusterModel.GHOST_MS * 2);
         ClusterView lost = view();
@@ -405,7 +406,7 @@ class ClusterModelTest {
     void shouldSayTheLossOfMostNodesInABiddersWords() {
         view();
         for (int i = 0; i < 4; i++) {
-            feed.lose(Statuses.member(i, RING), "its port is gone");
+            feed.lose(Statuses.member(i, RING), DownCause.CRASHED);
         }
         feed.say(Statuses.with(Statuses.of(4, RING, "follower", "lamp-3", null), "follower", "", List.of(), true));
         feed.say(Statuses.with(Statuses.member(5, RING), "idle", "", List.of(), false));
@@ -418,7 +419,7 @@ class ClusterModelTest {
     @Test
     void shouldNotWarnWhileANewManagerWaitsForItsPromises() {
         view();
-        feed.lose(Statuses.member(0, RING), "its port is gone");
+        feed.lose(Statuses.member(0, RING), DownCause.CRASHED);
         feed.say(Statuses.with(Statuses.member(5, RING), "idle", "", List.of(), true));
         assertThat(view().banners()).isEmpty();
         feed.pass(Sides.LASTING_MS);
@@ -428,7 +429,7 @@ class ClusterModelTest {
     @Test
     void shouldLeaveEveryPlaceWhenTheManagerDies() {
         List<String> before = view().nodes().stream().map(NodeView::name).toList();
-        feed.lose(Statuses.member(0, RING), "its port is gone");
+        feed.lose(Statuses.member(0, RING), DownCause.CRASHED);
         assertThat(view().nodes()).as("the last one names it still").extracting(NodeView::name).containsExactlyElementsOf(before);
         feed.say(Statuses.successor(Statuses.member(5, RING), Statuses.uid(1)));
         assertThat(view().nodes()).as("the last one leads to the second").extracting(NodeView::name).containsExactlyElementsOf(before);
@@ -439,7 +440,7 @@ class ClusterModelTest {
     @Test
     void shouldForgetAGhostThatIsNoMemberAnyMoreButNotWhileNobodyIsHeard() {
         view();
-        feed.lose(Statuses.member(5, RING), "said goodbye");
+        feed.lose(Statuses.member(5, RING), DownCause.SHUT_DOWN);
         feed.pass(ClusterModel.GHOST_MS + 1);
         for (int i = 0; i < 5; i++) {
             feed.say(Statuses.member(i, RING));
@@ -452,7 +453,7 @@ class ClusterModelTest {
         try (SimulatedFeed restartable = SimulatedFeed.open(VirtualTime.clock(), 1, 0, Statuses.uid(9), "mika")) {
             model.keepRestartable(restartable.nodes());
             view();
-            feed.lose(Statuses.member(5, RING), "its process has exited");
+            feed.lose(Statuses.member(5, RING), DownCause.CRASHED);
             feed.pass(ClusterModel.GHOST_MS + 1);
             feed.say(Statuses.member(0, RING));
             assertThat(view().nodes()).hasSize(6);

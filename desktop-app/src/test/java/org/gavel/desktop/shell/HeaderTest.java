@@ -9,6 +9,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.shell.bars.Header;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
+import org.gavel.protocol.monitor.DownCause;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the header and the title say, without a window. */
@@ -40,8 +41,8 @@ class HeaderTest {
     @Test
     void shouldNotCallAMinorityLive() {
         model.absorb(feed.take());
-        feed.lose(Statuses.member(0, 3), "it is silent");
-        feed.lose(Statuses.member(1, 3), "it is silent");
+        feed.lose(Statuses.member(0, 3), DownCause.SILENT);
+        feed.lose(Statuses.member(1, 3), DownCause.SILENT);
         feed.say(Statuses.with(Statuses.member(2, 3), "idle", "", List.of(), true));
 
         Header header = Header.of(feed, model.absorb(feed.take()));

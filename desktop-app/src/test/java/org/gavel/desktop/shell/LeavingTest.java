@@ -24,6 +24,7 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -164,7 +165,7 @@ class LeavingTest {
                 "lamp-1", "Lamp", "125.00", 3, "you", "", "1:10", "leading", true, false, false, MoneyFormat.PLAIN);
         FakeFeed stopped = FakeFeed.ringOf(3);
         stopped.mode(FeedMode.LIVE);
-        stopped.take().nodes().forEach(node -> stopped.lose(node.status(), "it shut down"));
+        stopped.take().nodes().forEach(node -> stopped.lose(node.status(), DownCause.SHUT_DOWN));
 
         assertThat(LeaveConsequences.of(stopped, new ClusterModel().absorb(stopped.take()), List.of(lamp))
                         .orElseThrow()

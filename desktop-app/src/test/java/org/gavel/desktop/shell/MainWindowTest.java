@@ -23,6 +23,7 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.SimulationDialog;
+import org.gavel.protocol.monitor.DownCause;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,7 +93,7 @@ class MainWindowTest {
     @Test
     void shouldKeepTheLiveClustersWarningsOffALesson() {
         for (int i = 0; i < 6; i++) {
-            feed.lose(Statuses.member(i, 6), "its port is gone");
+            feed.lose(Statuses.member(i, 6), DownCause.CRASHED);
         }
         Node banners = window.find(Ids.BANNERS, Node.class);
         TestWindow.run(() -> window.window().open(ScreenId.CHARTS));
@@ -104,7 +105,7 @@ class MainWindowTest {
     @Test
     void shouldTellTheProtocolsWordsOnRequestAlone() {
         for (int i = 0; i < 4; i++) {
-            feed.lose(Statuses.member(i, 6), "its port is gone");
+            feed.lose(Statuses.member(i, 6), DownCause.CRASHED);
         }
         for (int i = 4; i < 6; i++) {
             feed.say(Statuses.with(Statuses.member(i, 6), "idle", "", List.of(), true));

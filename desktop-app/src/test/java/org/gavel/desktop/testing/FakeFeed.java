@@ -16,6 +16,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.RefusingHouse;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
@@ -67,8 +68,8 @@ public final class FakeFeed implements ClusterFeed, NodeCommands {
         buffer.events(List.of(), events);
     }
 
-    public void lose(NodeStatus status, String why) {
-        buffer.lost(status.uid(), status.incarnation(), why, nowMs);
+    public void lose(NodeStatus status, DownCause cause) {
+        buffer.lost(status.uid(), status.incarnation(), cause, nowMs);
     }
 
     public void market(Market market) {

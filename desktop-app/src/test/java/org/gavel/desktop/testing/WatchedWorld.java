@@ -20,6 +20,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.WatchListener;
 import org.gavel.protocol.trace.TraceEvent;
@@ -154,8 +155,8 @@ public final class WatchedWorld {
         }
 
         @Override
-        public void onLost(NodeRef node, String why) {
-            buffer.lost(node.uid().toString(), node.incarnation(), why, host.wallClockMs());
+        public void onLost(NodeRef node, DownCause cause) {
+            buffer.lost(node.uid().toString(), node.incarnation(), cause, host.wallClockMs());
         }
     }
 }

@@ -22,6 +22,7 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.WatchListener;
 import org.gavel.protocol.seal.Admission;
@@ -168,7 +169,7 @@ public final class WatchedCluster implements AutoCloseable {
         }
 
         @Override
-        public void onLost(NodeRef node, String why) {
+        public void onLost(NodeRef node, DownCause cause) {
             synchronized (WatchedCluster.this) {
                 NodeStatus last = statuses.get(node.uid().toString());
                 // A later start of the same node may be here already.

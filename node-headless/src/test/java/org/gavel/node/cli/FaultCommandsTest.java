@@ -217,6 +217,16 @@ class FaultCommandsTest {
         assertThat(faults()).containsExactly(InjectedFault.Kind.LOSE);
     }
 
+    @ParameterizedTest
+    @CsvSource({"kill,''", "shutdown,''", "pause,20s", "isolate,20s", "partition,--for 20s"})
+    void shouldShowInTheStatusWhoCausedAFault(String command, String duration) {
+        start();
+        assertThat(world.runUntil(world::isSettled, 60_000)).isTrue();
+        SimulatedNode node = world.manager();
+        run(command + " " + node.name() + " --as Prof " + duration);
+        assertThat(node.status().faultsAfter(0)).extracting(InjectedFault::by).containsExactly("Prof");
+    }
+
     @Test
     void shouldRestartANodeThatIsKeptDownByItsNameOrByHealing() {
         start();

@@ -70,7 +70,8 @@ class ManyWatchersTest {
         SimulatedCluster.Running victim = cluster.inm();
         List<TraceEvent> election = recordElections();
 
-        victim.host.execute(() -> victim.node.inject(new InjectedFault(InjectedFault.Kind.KILL, 0, List.of(), 0, 0)));
+        victim.host.execute(
+                () -> victim.node.inject(new InjectedFault(InjectedFault.Kind.KILL, 0, List.of(), 0, 0, "")));
         cluster.await("a new manager", () -> election.stream().anyMatch(event -> event.is(TraceKind.SERVING)), 5_000);
         List<TraceEvent> untilServing = List.copyOf(election);
         cluster.run(ElectionAccounts.SETTLE_MS);

@@ -13,6 +13,7 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.WatchListener;
 import org.gavel.protocol.trace.TraceEvent;
@@ -117,7 +118,7 @@ class SeedsTest {
             }
 
             @Override
-            public void onLost(NodeRef node, String why) {
+            public void onLost(NodeRef node, DownCause cause) {
                 heard.remove(node.uid().toString());
             }
         }, false);

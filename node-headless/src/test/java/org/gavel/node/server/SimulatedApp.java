@@ -14,6 +14,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.WatchListener;
 import org.gavel.protocol.trace.TraceEvent;
@@ -106,7 +107,7 @@ final class SimulatedApp implements WatchListener {
     }
 
     @Override
-    public void onLost(NodeRef node, String why) {
+    public void onLost(NodeRef node, DownCause cause) {
         losses++;
     }
 }

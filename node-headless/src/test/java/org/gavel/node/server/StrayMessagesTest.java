@@ -150,12 +150,12 @@ class StrayMessagesTest {
         idle.host.crash();
         Running restarted = cluster.restart(idle);
         cluster.settle();
-        forgeToTheNode(restarted, new Message.Fault(1, former, "kill", 0, List.of(), 0, 0));
+        forgeToTheNode(restarted, new Message.Fault(1, former, "kill", 0, List.of(), 0, 0, ""));
         cluster.run(5_000);
 
         assertThat(restarted.host.isAlive()).as("the newer start").isTrue();
 
-        forgeToTheNode(restarted, new Message.Fault(2, restarted.node.self().peer(), "kill", 0, List.of(), 0, 0));
+        forgeToTheNode(restarted, new Message.Fault(2, restarted.node.self().peer(), "kill", 0, List.of(), 0, 0, ""));
         cluster.await("the very start that is named obeys", () -> !restarted.host.isAlive(), 5_000);
     }
 

@@ -9,6 +9,7 @@ import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.WatchListener;
 import org.gavel.protocol.trace.TraceEvent;
@@ -85,7 +86,7 @@ class WatcherTest {
             }
 
             @Override
-            public void onLost(NodeRef node, String why) {
+            public void onLost(NodeRef node, DownCause cause) {
                 heard.remove(node.uid().toString());
             }
         }, true);

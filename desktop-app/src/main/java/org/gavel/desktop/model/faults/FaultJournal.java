@@ -7,10 +7,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.InjectedFaults;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.protocol.monitor.DownCause;
+import org.gavel.protocol.wire.InjectedFault;
 
 /** Remembers the injected faults and the failures that the app has seen, and which auctions ran at the time. */
 public final class FaultJournal {
@@ -21,8 +22,8 @@ public final class FaultJournal {
     /** A fault, and the time at which the app first saw it. */
     public record Seen(long atMs, String text) {}
 
-    /** The end is the planned one of an injected fault, and 0 for a failure. */
-    private record Noted(Seen seen, long endMs, Set<String> auctions) {}
+    /** The kind and the planned end are those of an injected fault, and null and 0 for a failure. */
+    private record Noted(Seen seen, InjectedFault.Kind kind, long endMs, Set<String> auctions) {}
 
     private final List<Noted> entries = new ArrayList<>();
     private ClusterView before = ClusterView.EMPTY;
@@ -37,16 +38,16 @@ public final class FaultJournal {
             noteInjected(line, view, auctions);
         }
         if (view.isStale() && before.connection() == ClusterView.Connection.HEARD) {
-            add(new Seen(view.nowMs(), "This app lost contact with all nodes"), 0, auctions);
+            add(new Seen(view.nowMs(), "This app lost contact with all nodes"), null, 0, auctions);
         }
         for (NodeView node : view.nodes()) {
             // An app that hears few nodes may be cut off itself, so silence then says nothing about a node.
             if (!node.health().isLiving()
                     && !node.isOutOfReach()
-                    && (!view.isStale() || Failure.of(node.why()) != Failure.SILENT)) {
+                    && (!view.isStale() || node.cause() != DownCause.SILENT)) {
                 before.node(node.uid())
                         .filter(earlier -> earlier.health().isLiving())
-                        .ifPresent(earlier -> add(new Seen(view.nowMs(), failure(earlier, node)), 0, auctions));
+                        .ifPresent(earlier -> add(new Seen(view.nowMs(), failure(earlier, node)), null, 0, auctions));
             }
         }
         before = view;
@@ -57,26 +58,22 @@ public final class FaultJournal {
     private void noteInjected(InjectedFaults.Line line, ClusterView view, Set<String> auctions) {
         long endMs = view.nowMs() + line.leftMs();
         Noted known = entries.stream()
-                .filter(entry -> kind(entry.seen().text()).equals(kind(line.text())))
+                .filter(entry -> entry.kind() == line.kind() && endMs <= entry.endMs() + SAME_FAULT_MS)
                 .reduce((earlier, later) -> later)
                 .orElse(null);
         boolean changed = !linesBefore.contains(line.text());
         boolean spread = changed && reported(view) > reported(before);
-        if (known == null || endMs > known.endMs() + SAME_FAULT_MS) {
-            add(new Seen(view.nowMs(), line.text()), endMs, auctions);
+        if (known == null) {
+            add(new Seen(view.nowMs(), line.text()), line.kind(), endMs, auctions);
         } else if (spread && view.nowMs() - known.seen().atMs() <= SAME_FAULT_MS) {
             entries.set(
                     entries.lastIndexOf(known),
-                    new Noted(new Seen(known.seen().atMs(), line.text()), endMs, known.auctions()));
+                    new Noted(new Seen(known.seen().atMs(), line.text()), line.kind(), endMs, known.auctions()));
         } else if (spread) {
-            add(new Seen(view.nowMs(), line.text()), endMs, auctions);
+            add(new Seen(view.nowMs(), line.text()), line.kind(), endMs, auctions);
         } else {
             known.auctions().addAll(auctions);
         }
-    }
-
-    private static String kind(String line) {
-        return line.split(":", 2)[0];
     }
 
     private static int reported(ClusterView view) {
@@ -86,20 +83,14 @@ public final class FaultJournal {
     }
 
     private static String failure(NodeView living, NodeView dead) {
-        String what =
-                switch (Failure.of(dead.why())) {
-                    case CRASHED -> "crashed";
-                    case SHUT_DOWN -> "shut down";
-                    case SILENT -> "stopped responding";
-                };
-        return living.name() + " (" + living.duty() + ") " + what;
+        return living.name() + " (" + living.duty() + ") " + dead.episode().predicate(false);
     }
 
-    private void add(Seen seen, long endMs, Set<String> auctions) {
+    private void add(Seen seen, InjectedFault.Kind kind, long endMs, Set<String> auctions) {
         if (entries.size() >= ENTRIES_MAX) {
             entries.remove(0);
         }
-        entries.add(new Noted(seen, endMs, new HashSet<>(auctions)));
+        entries.add(new Noted(seen, kind, endMs, new HashSet<>(auctions)));
     }
 
     /** Returns what happened while the auction ran, oldest first. */

@@ -71,7 +71,7 @@ public final class Recorder {
                 add(Moment.of(now, node.status()));
             }
             if (node.health() == NodeHealth.DEAD && lost.add(node.uid())) {
-                add(Moment.lost(now, node.uid().toString(), node.why()));
+                add(Moment.lost(now, node.uid().toString(), node.cause()));
             }
         }
         for (TraceEvent event : tick.events()) {

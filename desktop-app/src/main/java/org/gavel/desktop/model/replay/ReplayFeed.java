@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import org.gavel.desktop.feed.AppClock;
-import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.Market;
@@ -22,6 +21,7 @@ import org.gavel.desktop.model.election.ElectionHistory;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.tools.recording.Moment;
 import org.gavel.node.tools.recording.TraceFile;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.wire.MalformedException;
 
 /** A recorded trace, as if it happened now: forward at any speed, back by playing it anew up to there. All methods may be called from any thread. */
@@ -55,7 +55,7 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
     /** Read once from its beginning to its end, so that they are known before it is played, wherever somebody jumps. */
     private static List<Election> elections(List<Moment> moments) {
         ElectionHistory book = new ElectionHistory();
-        book.learnNames(moments.stream().filter(moment -> moment.status() != null).map(moment -> new NodeReport(moment.status(), moment.atMs(), 0, "", NodePower.ON)).toList(), Market.NONE);
+        book.learnNames(moments.stream().filter(moment -> moment.status() != null).map(moment -> NodeReport.heard(moment.status(), moment.atMs(), NodePower.ON)).toList(), Market.NONE);
         book.addPastEvents(moments.stream().map(Moment::event).filter(Objects::nonNull).toList(), 0);
         return book.until(Long.MAX_VALUE);
     }
@@ -136,11 +136,11 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
         }
         if (moment.status() != null) {
             buffer.status(moment.status(), moment.atMs());
-        } else if (moment.lost() != null && FeedBuffer.POWER_CUT.equals(moment.why())) {
+        } else if (moment.cause() == DownCause.POWER_OFF) {
             buffer.poweredOff(moment.lost(), moment.atMs());
         } else if (moment.lost() != null) {
             recording.moments().subList(0, next).stream().filter(m -> m.status() != null && m.status().uid().equals(moment.lost())).reduce((first, second) -> second)
-                .ifPresent(last -> buffer.lost(moment.lost(), last.status().incarnation(), moment.why(), moment.atMs()));
+                .ifPresent(last -> buffer.lost(moment.lost(), last.status().incarnation(), moment.cause(), moment.atMs()));
         } else if (moment.atMs() < positionMs - UNDER_WAY_MS) {
             buffer.passed(moment.event());
         } else {

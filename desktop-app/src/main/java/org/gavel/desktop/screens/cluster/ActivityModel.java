@@ -20,6 +20,9 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
+import org.gavel.protocol.host.BoundedCollections;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 
@@ -28,8 +31,8 @@ final class ActivityModel {
     /** The Timeline has the full history, so the list holds only about three screens. */
     static final int ENTRIES_MAX = 20;
 
-    private final NodeChanges nodes = new NodeChanges();
     private final AuctionPauses pauses = new AuctionPauses();
+    private final Map<Uid, Long> joinedMs = BoundedCollections.map(RingView.MEMBERS_MAX);
     private final Map<Long, Long> startedMs = new LinkedHashMap<>();
     private final Map<Long, Long> endedMs = new LinkedHashMap<>();
     private final Set<Long> running = new HashSet<>();
@@ -37,15 +40,17 @@ final class ActivityModel {
     /** Records what a tick reports. It must see every tick, even while the list is hidden. */
     void absorb(Tick tick) {
         if (tick.reset()) {
+            joinedMs.clear();
             startedMs.clear();
             endedMs.clear();
             running.clear();
         }
-        nodes.absorb(tick);
         pauses.absorb(tick);
         for (TraceEvent event : tick.events()) {
             if (event.protocol().equals("auction") && event.is(TraceKind.ASSIGNED)) {
                 noteAssignment(event, tick.view());
+            } else if (event.is(TraceKind.JOINED)) {
+                joinedMs.putIfAbsent(event.node(), event.atMs());
             }
         }
         Set<Long> stillRunning = new HashSet<>();
@@ -104,7 +109,7 @@ final class ActivityModel {
         for (int i = elections.size() - 1; i >= Math.max(0, elections.size() - ENTRIES_MAX); i--) {
             entries.add(leader(elections.get(i), view, titles));
         }
-        entries.addAll(nodes.entries(board));
+        entries.addAll(NodeActivity.entries(view, joinedMs, board));
         startedMs.forEach((group, atMs) -> entries.add(new ActivityEntry(
                 atMs, Kind.STARTED, "Auction started", "", "", titles.getOrDefault(group, ""), null)));
         faults.forEach(

@@ -184,12 +184,9 @@ public final class ClusterScreen implements Screen {
         if (visible) {
             if (instant == null) {
                 ring.absorb(tick);
-            } else {
-                ring.observe(tick);
             }
             present(tick.view());
         } else {
-            ring.observe(tick);
             election.observe(tick.view());
             guide.update(tick.view());
         }

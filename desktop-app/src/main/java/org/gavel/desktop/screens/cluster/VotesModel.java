@@ -12,8 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Failure;
-import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.faults.DeposedLeader;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.model.log.LogCell;
@@ -22,6 +20,7 @@ import org.gavel.desktop.screens.ring.NodeWords;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.protocol.client.status.GroupState;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.monitor.GroupMember;
 import org.gavel.protocol.monitor.NodePresence;
@@ -303,10 +302,11 @@ record VotesModel(
         if (power == NodePower.OFF || power == NodePower.ABSENT) {
             return "Off";
         }
-        return switch (Failure.of(view.node(member.uid()).map(NodeView::why).orElse(""))) {
-            case CRASHED -> "Crashed";
-            case SHUT_DOWN, SILENT -> "Down";
-        };
+        return view.node(member.uid())
+                        .filter(node -> node.cause() == DownCause.CRASHED)
+                        .isPresent()
+                ? "Crashed"
+                : "Down";
     }
 
     private static String part(GroupMember.Vote vote, boolean leads) {

@@ -25,6 +25,7 @@ import org.gavel.desktop.model.faults.Spares;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.Beliefs;
+import org.gavel.protocol.monitor.DownCause;
 
 /**
  * Takes the consequences of one election out of a view, so that nothing runs ahead of the step on show. The view is
@@ -135,7 +136,8 @@ final class Projection {
                 view.eventsDropped(),
                 view.market(),
                 view.power(),
-                new StepAccounts(view.with(nodes, elections), script, isDecided()).project(origin.accounts()));
+                new StepAccounts(view.with(nodes, elections), script, isDecided()).project(origin.accounts()),
+                view.episodes());
     }
 
     private boolean isDecided() {
@@ -224,7 +226,7 @@ final class Projection {
             Role deposed = script.isOfRing() ? roleBefore(node) : Role.FORMER;
             return node.with(node.role() == leaderRole() ? deposed : node.role(), node.auctionId(), health, false);
         }
-        NodeView shown = script.shutDown() && !health.isLiving() ? node.asShutDown() : node;
+        NodeView shown = script.shutDown() && !health.isLiving() ? node.downBy(DownCause.SHUT_DOWN) : node;
         return shown.with(leaderRole(), script.isOfRing() ? node.auctionId() : script.auctionId(), health, false);
     }
 

@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.ClusterFeed;
-import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.feed.NodeReport;
@@ -27,6 +26,7 @@ import org.gavel.desktop.screens.learn.lesson.LessonView;
 import org.gavel.desktop.screens.learn.lesson.Prediction;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.trace.TraceEvent;
 
 /** A running lesson with its own simulated cluster. One thread calls this class, and the cluster runs on another. */
@@ -155,7 +155,7 @@ final class LessonRun implements AutoCloseable {
                     return sinceMs == null
                             ? node
                             : new NodeReport(
-                                    node.status(), node.heardMs(), sinceMs, FeedBuffer.POWER_CUT, NodePower.OFF);
+                                    node.status(), node.heardMs(), sinceMs, DownCause.POWER_OFF, NodePower.OFF);
                 })
                 .toList();
         return new FeedFrame(

@@ -58,7 +58,7 @@ final class Heartbeats {
         for (NodeView node : view.nodes()) {
             if (node.health().isLiving() && !view.isStale()) {
                 living.add(node.uid());
-                if (Detections.isSilent(node)) {
+                if (Detection.isSilent(node)) {
                     silent.add(node.uid());
                 }
                 if (reports.put(node.uid(), node.status()) != node.status()) {

@@ -3,7 +3,6 @@ package org.gavel.desktop.screens.ring;
 import java.util.Optional;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.InjectedFaults;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
@@ -12,6 +11,7 @@ import org.gavel.desktop.model.faults.DeposedLeader;
 import org.gavel.desktop.model.faults.Spares;
 import org.gavel.desktop.model.log.LogCell;
 import org.gavel.desktop.ui.RoleMark.Kind;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.StatusReports;
 import org.gavel.protocol.replication.GroupReport;
 import org.gavel.protocol.text.Plurals;
@@ -51,10 +51,10 @@ record NodeNote(String state, String detail) {
             return new NodeNote(state, NO_QUORUM);
         }
         String told = auction.isEmpty() ? view.elections().scene().note(node.uid()) : "";
-        // A replayed crash has no reason, because the node has restarted. Injected faults explain neither such
+        // A replayed crash has no episode, because the node has restarted. Injected faults explain neither such
         // a crash nor a shutdown.
         boolean isUnrelatedToFaults =
-                kind == Kind.CRASHED && (node.why().isEmpty() || Failure.of(node.why()) == Failure.SHUT_DOWN);
+                kind == Kind.CRASHED && (!node.episode().isDown() || node.cause() == DownCause.SHUT_DOWN);
         String fault = told.isEmpty()
                         && !isUnrelatedToFaults
                         && !node.status().faultsAfter(0).isEmpty()
@@ -92,10 +92,11 @@ record NodeNote(String state, String detail) {
             // The app has heard from it since the others gave it up, so it is cut off from them.
             return "Declared dead";
         }
-        if (kind == Kind.CRASHED && !node.why().isEmpty()) {
-            return switch (Failure.of(node.why())) {
+        if (kind == Kind.CRASHED && node.episode().isDown()) {
+            return switch (node.cause()) {
                 case SILENT -> view.isCutOff() ? "Out of reach" : "Declared dead";
                 case CRASHED -> kind.word();
+                case POWER_OFF -> "Power off";
                 case SHUT_DOWN -> "Shut down";
             };
         }

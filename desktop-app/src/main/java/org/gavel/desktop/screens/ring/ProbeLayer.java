@@ -12,7 +12,7 @@ import javafx.geometry.Point2D;
 import javafx.scene.Group;
 import javafx.scene.shape.Polyline;
 import org.gavel.desktop.model.MachineView;
-import org.gavel.desktop.screens.ring.Detection.Accuser;
+import org.gavel.desktop.model.Witness;
 import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.identity.Uid;
 
@@ -31,15 +31,15 @@ final class ProbeLayer extends Group {
     void show(Map<Uid, Detection> detections, Focus focus, Seating newSeating, Set<Mark> marks) {
         Map<Uid, String> machines = new HashMap<>();
         for (MachineView machine : MachineView.several(focus.view())) {
-            if (machine.nodes().stream().allMatch(Detections::isSilent)) {
+            if (machine.nodes().stream().allMatch(Detection::isSilent)) {
                 machine.nodes().forEach(node -> machines.put(node.uid(), machine.tag() + ": "));
             }
         }
         Map<String, Probing> lines = new LinkedHashMap<>();
         detections.forEach((node, detection) -> detection.foremost().stream()
                 .filter(accuser -> focus.includes(node) && newSeating.onSameSide(node, accuser.uid()))
-                .max(Comparator.comparing((Accuser accuser) -> focus.includes(accuser.uid()))
-                        .thenComparing(accuser -> accuser.probes().size()))
+                .max(Comparator.comparing((Witness accuser) -> focus.includes(accuser.uid()))
+                        .thenComparing(Witness::probes))
                 .ifPresent(accuser -> lines.putIfAbsent(
                         machines.getOrDefault(node, node.toString()),
                         new Probing(accuser.uid(), node, machines.getOrDefault(node, "") + words(accuser)))));
@@ -60,10 +60,10 @@ final class ProbeLayer extends Group {
         draw();
     }
 
-    static String words(Accuser accuser) {
-        int count = accuser.probes().size();
+    static String words(Witness accuser) {
+        int count = accuser.probes();
         return switch (count) {
-            case 0 -> accuser.decided() ? "No answer" : "Probing";
+            case 0 -> accuser.hasVerdict() ? "No answer" : "Probing";
             case 1 -> "1 probe";
             default -> count + (count < FailureDetector.TRACED_PROBES_MAX ? " probes" : "+ probes");
         };

@@ -64,7 +64,7 @@ final class PulseLayer extends Group {
         ClusterView view = focus.view();
         List<Heartbeats.Link> sent = heartbeats.advance(view, partition);
         List<Uid> silent = view.nodes().stream()
-                .filter(Detections::isSilent)
+                .filter(Detection::isSilent)
                 .map(NodeView::uid)
                 .toList();
         boolean hidden = view.elections().scene().isShown();

@@ -21,7 +21,6 @@ import javafx.scene.layout.Pane;
 import javafx.stage.Stage;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.MachineView;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
@@ -37,6 +36,7 @@ import org.gavel.desktop.ui.Motion;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.GroupAccount;
 import org.gavel.protocol.monitor.GroupMember;
 
@@ -73,7 +73,6 @@ public final class RingPane extends Pane {
     private final Group figureLayer = new Group();
     private final PulseLayer pulses = new PulseLayer();
     private final Group backdrop = new Group(cuts, pulses.lines(), links, figureLayer);
-    private final Detections detections = new Detections();
     private final ProbeLayer probes = new ProbeLayer();
     private final RingCentre centre = new RingCentre();
     /** The style sheet hides this where a bid panel shows the auction. */
@@ -166,17 +165,11 @@ public final class RingPane extends Pane {
 
     /** Takes the events of a tick, from which bids travel. After a jump in time, nothing is in flight. */
     public void absorb(Tick tick) {
-        observe(tick);
         if (tick.reset()) {
             rest();
         } else {
             bids.absorb(tick.events(), clock.elapsedMs());
         }
-    }
-
-    /** Takes the events of a tick while the ring is out of sight, so that it knows of the probes when it returns. */
-    public void observe(Tick tick) {
-        detections.absorb(tick);
     }
 
     /**
@@ -310,7 +303,7 @@ public final class RingPane extends Pane {
         }
         Set<Kind> kinds = EnumSet.noneOf(Kind.class);
         Set<Mark> marks = EnumSet.noneOf(Mark.class);
-        Map<Uid, Detection> detected = detections.at(view);
+        Map<Uid, Detection> detected = Detection.in(view);
         // The areas already explain why the sides of a partition miss each other.
         detected.values().removeIf(detection -> split.isPresent() && !detection.silent());
         pulses.show(focus, partition, seating, still, clock.elapsedMs(), marks);
@@ -343,7 +336,7 @@ public final class RingPane extends Pane {
     /** Returns the view in which every node that the app hears is alive, whatever the other side thinks of it. */
     public static ClusterView asHeard(ClusterView view) {
         List<NodeView> nodes = view.nodes().stream()
-                .map(node -> Detections.isSilent(node) || Failure.of(node.why()) != Failure.SILENT
+                .map(node -> Detection.isSilent(node) || node.cause() != DownCause.SILENT
                         ? node
                         : node.with(node.role(), node.auctionId(), NodeHealth.ALIVE, node.electing()))
                 .toList();
@@ -401,7 +394,7 @@ public final class RingPane extends Pane {
             labelsStale |= figure.show(node, focus, note, offered, missed);
             figure.setFaded(isDown && !votes && !wouldHelp(node.uid()));
             figure.setHeart(
-                    view.node(node.uid()).filter(view::responds).isPresent() && !Detections.isSilent(node),
+                    view.node(node.uid()).filter(view::responds).isPresent() && !Detection.isSilent(node),
                     pulses.isBeating(node.uid()));
             if (elsewhere) {
                 marks.add(Mark.ELSEWHERE);

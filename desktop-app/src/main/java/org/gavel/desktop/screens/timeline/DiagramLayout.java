@@ -97,7 +97,7 @@ final class DiagramLayout {
             episodes.addAll(chosen);
             Set<Long> hidden = numbers(all);
             hidden.removeAll(numbers(chosen));
-            candidates.removeIf(entry -> hidden.contains(entry.number()) && !Outages.isEnd(entry));
+            candidates.removeIf(entry -> hidden.contains(entry.number()) && !entry.isEnd());
         }
         return new DiagramLayout(wording).lay(entries, candidates, episodes, nodes, routine);
     }
@@ -172,9 +172,9 @@ final class DiagramLayout {
         List<TimelineEntry> drawn = new ArrayList<>();
         for (TimelineEntry entry : entries) {
             TraceEvent event = entry.event();
-            if (Outages.isEnd(entry)) {
+            if (entry.isEnd()) {
                 crashes.put(event.node(), entry);
-            } else if (Outages.isStart(entry)) {
+            } else if (entry.isStart()) {
                 crashes.remove(event.node());
             }
             TimelineEntry crash = entry.is(TraceKind.SUSPECTED) ? crashes.get(event.subject()) : null;
@@ -203,7 +203,7 @@ final class DiagramLayout {
                     nodes.add(event.peer());
                 }
                 boolean ofAuction = event.group() != Links.NODE_GROUP && event.group() != Links.RING_GROUP;
-                if (ofAuction || Outages.isEnd(entry)) {
+                if (ofAuction || entry.isEnd()) {
                     busy.add(event.node());
                 }
             }

@@ -88,7 +88,7 @@ final class ElectionEpisodes {
 
     private static boolean belongs(TimelineEntry entry, ElectionAccount account) {
         TraceEvent event = entry.event();
-        if (Outages.isEnd(entry)) {
+        if (entry.isEnd()) {
             return event.node().equals(account.former()) && event.atMs() <= account.atMs();
         }
         if (event.atMs() < account.sinceMs()) {
@@ -133,7 +133,7 @@ final class ElectionEpisodes {
         TraceEvent event = entry.event();
         boolean ofWinner = event.node().equals(account.leader())
                 && (event.epoch() == account.epoch() || event.group() == Links.NODE_GROUP);
-        if (Outages.isEnd(entry)) {
+        if (entry.isEnd()) {
             return Stage.CRASH;
         } else if (event.protocol().equals("heartbeat")) {
             return Stage.SUSPECTED;

@@ -71,7 +71,7 @@ final class EventCell extends ListCell<TimelineEntry> {
     private static String remark(TimelineEntry entry) {
         if (entry.election() != null) {
             return "\nPress Enter or double-click to replay it.";
-        } else if (Outages.isEnd(entry)) {
+        } else if (entry.isEnd()) {
             return "\nThe time is when this was first noticed.";
         } else if (entry.isClient()) {
             return "\nClients send no events, so the time is the auctioneer's.";

@@ -15,13 +15,13 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.scene.shape.Rectangle;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.RoleMark;
 import org.gavel.desktop.ui.TimeOfDay;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
@@ -79,7 +79,7 @@ final class LaneHeaders extends Pane {
     }
 
     private static String role(NodeView node, RoleMark.Kind kind) {
-        return kind == RoleMark.Kind.CRASHED && Failure.of(node.why()) != Failure.CRASHED
+        return kind == RoleMark.Kind.CRASHED && node.cause() != DownCause.CRASHED
                 ? "Down"
                 : kind == RoleMark.Kind.MANAGER && node.leadsAuction() ? "Leads both" : kind.word();
     }

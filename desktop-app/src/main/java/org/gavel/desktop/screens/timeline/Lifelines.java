@@ -52,10 +52,10 @@ final class Lifelines {
         TraceEvent event = entry.event();
         Uid node = event.node();
         boolean isFirst = seen.add(node);
-        if (Outages.isEnd(entry)) {
+        if (entry.isEnd()) {
             downFromX.putIfAbsent(node, position.apply(entry));
             List.copyOf(terms.keySet()).forEach(group -> resign(group, entry));
-        } else if (Outages.isStart(entry)) {
+        } else if (entry.isStart()) {
             Double fromX = isFirst ? Double.valueOf(Double.NEGATIVE_INFINITY) : downFromX.remove(node);
             if (fromX != null) {
                 add(node, fromX, position.apply(entry), SpaceTimeDiagram.State.DOWN);

@@ -23,9 +23,9 @@ enum Symbol {
         TraceEvent event = entry.event();
         if (entry.isClient()) {
             return CLIENT;
-        } else if (Outages.isEnd(entry)) {
+        } else if (entry.isEnd()) {
             return CRASH;
-        } else if (Outages.isStart(entry)) {
+        } else if (entry.isStart()) {
             return START;
         } else if (event.is(TraceKind.SERVING) && event.protocol().equals("replication")) {
             return event.group() == Links.RING_GROUP ? MANAGER : AUCTIONEER;

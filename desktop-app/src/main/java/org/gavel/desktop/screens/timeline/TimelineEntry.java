@@ -62,6 +62,17 @@ record TimelineEntry(long number, long atMs, TraceEvent event, String client, El
         return correctedMs == atMs ? this : new TimelineEntry(number, correctedMs, event, client, election);
     }
 
+    /** Returns whether the entry's node goes down. */
+    boolean isEnd() {
+        return event.protocol().equals(CONCLUDED) && !is(TraceKind.RESTARTED);
+    }
+
+    /** Returns whether the entry's own node starts. A failure detector's "restarted" is about another node. */
+    boolean isStart() {
+        return is(TraceKind.START)
+                || is(TraceKind.RESTARTED) && event.protocol().equals(CONCLUDED);
+    }
+
     boolean isClient() {
         return !client.isEmpty();
     }

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.NodeEpisode;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Sentences;
 import org.gavel.desktop.model.Tick;
@@ -28,11 +29,11 @@ final class TimelineModel {
 
     private final EventOrder order = new EventOrder();
     private final List<TraceEvent> unsorted = new ArrayList<>();
-    private final Outages outages = new Outages();
     private final Wording wording = new Wording();
     private final Set<String> protocols = new TreeSet<>();
     private final Set<String> hiddenProtocols = new HashSet<>();
     private List<Election> elections = List.of();
+    private List<NodeEpisode> episodes = List.of();
     private List<Uid> nodes = List.of();
     private Topic topic = Topic.ALL;
     private boolean routine;
@@ -60,7 +61,8 @@ final class TimelineModel {
                     .forEach(auction ->
                             hasNews |= wording.currency(auction.group(), MoneyFormat.of(view, auction.auctionId())));
         }
-        hasNews |= outages.observe(view);
+        hasNews |= !view.episodes().equals(episodes);
+        episodes = view.episodes();
         // A machine that has been off since the app opened has no lifeline to draw.
         List<Uid> ring = view.nodes().stream()
                 .map(NodeView::uid)
@@ -101,7 +103,6 @@ final class TimelineModel {
     private void clear() {
         order.clear();
         unsorted.clear();
-        outages.clear();
         wording.clear();
         hasNews = true;
     }
@@ -114,7 +115,7 @@ final class TimelineModel {
         hasNews = false;
         sort();
         // The sort is stable: a crash precedes the suspicions of its millisecond, and a summary follows its election.
-        List<TimelineEntry> merged = new ArrayList<>(outages.conclude(order.entries(), elections));
+        List<TimelineEntry> merged = new ArrayList<>(LifelineEnds.of(episodes, order.entries()));
         merged.addAll(order.entries());
         elections.forEach(election -> merged.add(TimelineEntry.of(election)));
         merged.sort(Comparator.comparingLong(TimelineEntry::atMs));

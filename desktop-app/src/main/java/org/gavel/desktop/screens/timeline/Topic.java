@@ -11,7 +11,7 @@ enum Topic {
 
     /** Crashes and starts belong to every topic, because the lifelines depend on them. */
     boolean includes(TimelineEntry entry) {
-        if (this == ALL || Outages.isEnd(entry) || Outages.isStart(entry)) {
+        if (this == ALL || entry.isEnd() || entry.isStart()) {
             return true;
         }
         TraceEvent event = entry.event();

@@ -1,7 +1,7 @@
 /**
  * The Timeline screen: a space-time diagram with messages as arrows, and the event log.
  *
- * <p>{@code TimelineModel} collects events. {@code EventOrder} sorts them, {@code Outages} concludes crashes,
+ * <p>{@code TimelineModel} collects events. {@code EventOrder} sorts them, {@code LifelineEnds} adds the crashes,
  * {@code BidEpisodes} and {@code ElectionEpisodes} group them, and {@code DiagramLayout} places them on a
  * {@code TimeAxis}. These classes know no control. {@code SpaceTimePane} shows the result through a {@code Viewport}.
  *

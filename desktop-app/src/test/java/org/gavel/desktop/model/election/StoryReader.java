@@ -16,6 +16,7 @@ import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.WatchListener;
 import org.gavel.protocol.trace.TraceEvent;
@@ -109,7 +110,7 @@ final class StoryReader implements WatchListener {
     }
 
     @Override
-    public void onLost(NodeRef node, String why) {
-        buffer.lost(node.uid().toString(), node.incarnation(), why, host.wallClockMs());
+    public void onLost(NodeRef node, DownCause cause) {
+        buffer.lost(node.uid().toString(), node.incarnation(), cause, host.wallClockMs());
     }
 }

@@ -7,6 +7,7 @@ import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.junit.jupiter.api.Test;
 
@@ -53,7 +54,7 @@ class CountdownTest {
     void shouldPauseWithoutAnAuctioneerAndResumeWithoutJumpingBack() {
         report(60_000);
         assertThat(after(1_000, true)).isEqualTo(59_000);
-        feed.lose(AUCTIONEER, "its port is closed");
+        feed.lose(AUCTIONEER, DownCause.CRASHED);
         assertThat(after(30_000, false)).isEqualTo(59_000);
         assertThat(clock.isStopped()).isTrue();
         assertThat(after(1_000, true)).as("the report predates the stop").isEqualTo(59_000);
@@ -102,7 +103,7 @@ class CountdownTest {
     void shouldNotJumpBackAfterAFailoverThatWasOverBetweenTwoTicks() {
         report(60_000);
         after(1_000, true);
-        feed.lose(AUCTIONEER, "its port is closed");
+        feed.lose(AUCTIONEER, DownCause.CRASHED);
         feed.say(Statuses.of(2, 3, "active", "lamp-1", null));
         assertThat(after(1_000, false)).isEqualTo(58_000);
         report(61_000);

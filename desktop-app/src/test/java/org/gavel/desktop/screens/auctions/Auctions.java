@@ -44,7 +44,7 @@ final class Auctions {
 
     static ClusterView view(long nowMs, Market market) {
         ClusterView none = ClusterView.EMPTY;
-        return new ClusterView(nowMs, ClusterView.Connection.HEARD, List.of(), List.of(), none.leaders(), "1.1", 0, List.of(), List.of(), List.of(), none.elections(), null, "", 0, 0, 0, market, none.power(), Accounts.of(List.of(), none.power(), market));
+        return new ClusterView(nowMs, ClusterView.Connection.HEARD, List.of(), List.of(), none.leaders(), "1.1", 0, List.of(), List.of(), List.of(), none.elections(), null, "", 0, 0, 0, market, none.power(), Accounts.of(List.of(), none.power(), market), List.of());
     }
 
     static AuctionEvent snapshot(String auctionId, long seq, long timeMs, String json) {

@@ -14,6 +14,7 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.client.AuctionListener;
+import org.gavel.protocol.monitor.DownCause;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -124,7 +125,7 @@ class AuctionsScreenTest extends AuctionsWindow {
     void shouldGreyTheBoardWhenTheClusterIsLost() {
         openOnLamp();
         for (int i = 0; i < 6; i++) {
-            feed.lose(org.gavel.desktop.testing.Statuses.member(i, 6), "its process has ended");
+            feed.lose(org.gavel.desktop.testing.Statuses.member(i, 6), DownCause.CRASHED);
         }
         TestWindow.await("said so", () -> window.find(Ids.Auctions.TROUBLE, Label.class).getText().startsWith("Connection lost"));
         assertThat(window.find(Ids.screen(ScreenId.AUCTIONS), javafx.scene.Parent.class).getStyleClass()).contains("stale-screen");

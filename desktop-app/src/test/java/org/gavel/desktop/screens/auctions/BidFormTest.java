@@ -16,6 +16,7 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NoticeKind;
 import org.gavel.protocol.client.ReportedOutcome;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.wire.Json;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -253,7 +254,7 @@ class BidFormTest extends AuctionsWindow {
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.ME, "mika", 6_000));
         TestWindow.await("winning", () -> message().equals("Min bid is €65"));
         for (int i = 0; i < 4; i++) {
-            feed.lose(Statuses.member(i, 6), "its process has ended");
+            feed.lose(Statuses.member(i, 6), DownCause.CRASHED);
         }
         house.listeners
                 .get("lamp-1")

@@ -12,6 +12,7 @@ import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.testing.Statuses;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,7 @@ class ChartsModelTest {
             NodeStatus told = new NodeStatus(s.uid(), s.name(), s.address(), s.incarnation(), s.phase(), s.role(), s.auctionId(), s.view(), s.epoch(), s.inm(),
                 s.caretaker(), s.successor(), s.predecessor(), s.suspicions(), s.election(), s.ringLog(), s.auction(), s.lastHeardMs(), s.datagramsSent(),
                 s.datagramsResent(), s.sentAtMs(), new NodeStatus.Details(d.allowFaults(), d.heartbeatMs(), d.elections(), link, d.ringLog(), d.auctionLog(), d.participants(), d.suspicionWhys(), null, null, null, null, 0));
-            reports.add(new NodeReport(told, heard ? nowMs : 100_000, heard ? 0 : 100_001, heard ? "" : "its process has ended", NodePower.ON));
+            reports.add(new NodeReport(told, heard ? nowMs : 100_000, heard ? 0 : 100_001, heard ? DownCause.SILENT : DownCause.CRASHED, NodePower.ON));
         }
         charts.tick(cluster.absorb(new FeedFrame(nowMs, false, reports, List.of(), List.of(), 0, 0, 0, market, "")));
     }

@@ -23,8 +23,11 @@ import org.gavel.protocol.explain.FailoverTime;
 import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.wire.FailureCause;
+import org.gavel.protocol.wire.Finding;
 import org.gavel.protocol.wire.Succession;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +57,7 @@ class ActivityModelTest {
     }
 
     private void electAnotherManager() {
-        feed.lose(Statuses.member(0, RING), "its port is gone");
+        feed.lose(Statuses.member(0, RING), DownCause.CRASHED);
         feed.happen(SampleElection.afterTheFirst(feed.nowMs(), RING, 2));
         lines();
         feed.pass(3_000);
@@ -67,6 +70,37 @@ class ActivityModelTest {
                 .containsExactly(
                         "cedar took over after 200\u00a0ms / Manager: highest ID of 5 candidates",
                         "birch crashed / It was the manager");
+    }
+
+    @Test
+    void shouldNameTheOfficeOfANodeThatCrashedBeforeItReportedItsElection() {
+        electAnotherManager();
+        lines();
+        feed.pass(1_000);
+        feed.lose(Statuses.member(1, RING), DownCause.CRASHED);
+        assertThat(lines())
+                .startsWith(
+                        "cedar crashed / It was the manager",
+                        "cedar took over after 200\u00a0ms / Manager: highest ID of 5 candidates");
+    }
+
+    @Test
+    void shouldCallACrashACrashIfTheAppMissedTheRestartAfterAShutdown() {
+        feed.lose(Statuses.member(2, RING), DownCause.SHUT_DOWN);
+        lines();
+        feed.pass(5_000);
+        feed.happen(TraceEvent.of(feed.nowMs(), Statuses.uid(2), "discovery", "start", 0, Uid.NOBODY, "starts"));
+        feed.pass(1_000);
+        feed.happen(TraceEvent.of(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "")
+                .with(new Finding(FailureCause.PORT_UNREACHABLE, true, true)));
+        assertThat(lines())
+                .containsExactly(
+                        "amber crashed / ", "amber responded again / Its ID is cdde", "amber shut down / It was idle");
+        assertThat(cluster.absorb(feed.take())
+                        .node(Statuses.uid(2))
+                        .orElseThrow()
+                        .why())
+                .isEqualTo("its process has exited");
     }
 
     @Test
@@ -91,7 +125,7 @@ class ActivityModelTest {
         feed.say(auctioneer(1, 1));
         feed.say(auctioneer(2, 2));
         lines();
-        feed.lose(auctioneer(1, 1), "its port is gone");
+        feed.lose(auctioneer(1, 1), DownCause.CRASHED);
         assertThat(lines()).contains(Statuses.name(1) + " crashed / It was the auctioneer of lamp-1");
     }
 
@@ -103,7 +137,7 @@ class ActivityModelTest {
 
     @Test
     void shouldNotCallSilenceACrash() {
-        feed.lose(Statuses.member(2, RING), "it is silent");
+        feed.lose(Statuses.member(2, RING), DownCause.SILENT);
         assertThat(lines()).containsExactly("amber stopped responding / It was idle");
         feed.pass(100);
         feed.say(Statuses.member(2, RING));
@@ -113,7 +147,7 @@ class ActivityModelTest {
     @Test
     void shouldGiveNodesThatFailTogetherOneEntry() {
         for (int i = 1; i <= 3; i++) {
-            feed.lose(Statuses.member(i, RING), "it is silent");
+            feed.lose(Statuses.member(i, RING), DownCause.SILENT);
         }
         assertThat(lines()).singleElement().asString().startsWith("3 nodes stopped responding");
     }

@@ -23,6 +23,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -115,8 +116,8 @@ class ClusterScreenTest {
     void shouldTellAScreenReaderWhoItIsAndHowItIs() {
         open();
         assertThat(TestWindow.call(() -> figure(0).getAccessibleText())).isEqualTo("birch, node ID f000, manager, alive, manager: birch");
-        feed.lose(Statuses.member(2, RING), "its port is gone");
-        TestWindow.await("dead", () -> figure(2).getAccessibleText().equals("amber, node ID cdde, idle, dead: its port is gone"));
+        feed.lose(Statuses.member(2, RING), DownCause.CRASHED);
+        TestWindow.await("dead", () -> figure(2).getAccessibleText().equals("amber, node ID cdde, idle, dead: its process has exited"));
     }
 
     @Test
@@ -170,7 +171,7 @@ class ClusterScreenTest {
         open();
         CompletableFuture<Void> silence = new CompletableFuture<>();
         kill(2, silence);
-        feed.lose(Statuses.member(2, RING), "its process has ended");
+        feed.lose(Statuses.member(2, RING), DownCause.CRASHED);
         TestWindow.await("dead", () -> window.window().view().get().alive() == RING - 1);
         feed.say(Statuses.member(2, RING));
         TestWindow.await("back", () -> window.window().view().get().alive() == RING);
@@ -214,7 +215,7 @@ class ClusterScreenTest {
         focus(2);
         Button forget = window.find(Ids.Cluster.FORGET, Button.class);
         assertThat(TestWindow.call(forget::isDisabled)).as("while it is heard").isTrue();
-        feed.lose(Statuses.member(2, RING), "its port is gone");
+        feed.lose(Statuses.member(2, RING), DownCause.CRASHED);
         TestWindow.await("dead", () -> !forget.isDisabled());
         press(Ids.Cluster.FORGET);
         TestWindow.await("the question", () -> robot.lookup("#" + Ids.Cluster.QUESTION).tryQuery().isPresent());
@@ -236,7 +237,7 @@ class ClusterScreenTest {
         robot.push(KeyCode.R);
         TestWindow.await("why not", () -> robot.lookup("Restart cedar: not possible").tryQuery().isPresent());
         assertThat(feed.asked).isEmpty();
-        feed.lose(Statuses.member(1, RING), "its port is gone");
+        feed.lose(Statuses.member(1, RING), DownCause.CRASHED);
         feed.whyNoRestart("");
         Button restart = window.find(Ids.Cluster.RESTART, Button.class);
         TestWindow.await("it can be started again", () -> !restart.isDisabled());

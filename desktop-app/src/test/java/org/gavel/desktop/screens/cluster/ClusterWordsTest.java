@@ -10,6 +10,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +46,7 @@ class ClusterWordsTest {
     @Test
     void shouldForgetOnlyTheDeadAndKillOnlyTheLiving() {
         assertThat(whyNot(NodeAction.FORGET, 3, false)).isPresent();
-        feed.lose(Statuses.member(3, 6), "its port is gone");
+        feed.lose(Statuses.member(3, 6), DownCause.CRASHED);
         assertThat(whyNot(NodeAction.FORGET, 3, false)).isEmpty();
         assertThat(whyNot(NodeAction.KILL, 3, false)).isPresent();
     }
@@ -54,7 +55,7 @@ class ClusterWordsTest {
     void shouldStartOnlyTheDeadOfASimulationAgain() {
         feed.whyNoRestart("");
         assertThat(NodeAction.RESTART.whyNot(node(2), feed, FeedMode.SIMULATION, false)).hasValueSatisfying(why -> assertThat(why).startsWith("amber is running"));
-        feed.lose(Statuses.member(2, 6), "its port is gone");
+        feed.lose(Statuses.member(2, 6), DownCause.CRASHED);
         assertThat(NodeAction.RESTART.whyNot(node(2), feed, FeedMode.SIMULATION, false)).isEmpty();
     }
 

@@ -7,7 +7,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -15,6 +14,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.wire.InjectedFault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,7 +105,7 @@ class LabTroubleTest {
 
         assertThat(watch(15_000)).noneMatch(line -> line.contains("network"));
         assertThat(news()).containsExactly("All nodes were shut down. Start them again to continue.");
-        assertThat(watched.view().nodes()).hasSize(12).allMatch(node -> Failure.of(node.why()) == Failure.SHUT_DOWN);
+        assertThat(watched.view().nodes()).hasSize(12).allMatch(node -> node.cause() == DownCause.SHUT_DOWN);
     }
 
     @Test

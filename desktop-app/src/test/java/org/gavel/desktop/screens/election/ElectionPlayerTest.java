@@ -10,7 +10,6 @@ import java.util.Optional;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
@@ -31,6 +30,7 @@ import org.gavel.protocol.explain.ElectionMessages;
 import org.gavel.protocol.explain.FailoverTime;
 import org.gavel.protocol.explain.HigherIds;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.wire.Succession;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -289,7 +289,7 @@ class ElectionPlayerTest {
         Election election =
                 view.elections().of(player.outcome().orElseThrow().script()).orElseThrow();
         assertThat(election.sentence()).startsWith(view.nameOf(killed) + " crashed.");
-        assertThat(Failure.of(view.node(killed).orElseThrow().why())).isEqualTo(Failure.CRASHED);
+        assertThat(view.node(killed).orElseThrow().cause()).isEqualTo(DownCause.CRASHED);
     }
 
     @Test
@@ -306,8 +306,7 @@ class ElectionPlayerTest {
         player.goTo(Stage.SUSPECTED);
         cluster.frame();
         assertThat(cluster.presented().responding()).isEqualTo(6);
-        assertThat(Failure.of(cluster.presented().node(frozen).orElseThrow().why()))
-                .isEqualTo(Failure.SILENT);
+        assertThat(cluster.presented().node(frozen).orElseThrow().cause()).isEqualTo(DownCause.SILENT);
     }
 
     @Test

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
@@ -21,6 +20,7 @@ import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 
 /** Compares the nodes and arrows of each frame with the simulation at the instant that the frame shows. */
@@ -114,7 +114,7 @@ final class FrameChecks {
     private boolean isFairGuess(Kind kind, NodeView node, long atMs) {
         return switch (kind) {
             case CRASHED, OFF ->
-                Failure.of(node.why()) == Failure.SILENT
+                node.cause() == DownCause.SILENT
                         || truth.ever(atMs - node.seenMsAgo() - REPORT_MS, atMs, then -> !then.runs(node.uid()));
             case STARTING, UNKNOWN, SUSPECTED -> true;
             case MANAGER, AUCTIONEER, FOLLOWER, IDLE, CANDIDATE ->

@@ -3,12 +3,12 @@ package org.gavel.desktop.screens.election;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.Consumer;
-import org.gavel.desktop.model.Failure;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the replay of an election tells a shutdown from a crash. */
@@ -57,7 +57,7 @@ class ReplayedShutdownTest {
 
             NodeView shown = cluster.presented().node(former.uid()).orElseThrow();
             assertThat(shown.health()).isEqualTo(NodeHealth.DEAD);
-            assertThat(Failure.of(shown.why())).isEqualTo(Failure.SHUT_DOWN);
+            assertThat(shown.cause()).isEqualTo(DownCause.SHUT_DOWN);
         }
     }
 

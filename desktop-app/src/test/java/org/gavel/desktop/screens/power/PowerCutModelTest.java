@@ -18,6 +18,7 @@ import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
 import org.junit.jupiter.api.Test;
@@ -138,7 +139,7 @@ class PowerCutModelTest {
         cutAndRestore(lamp(4, 5_500));
         list(lamp(4, 5_500));
         assertThat(tick()).isNotNull();
-        feed.lost(NODES.get(1).uid(), NODES.get(1).incarnation(), "its port is closed", nowMs);
+        feed.lost(NODES.get(1).uid(), NODES.get(1).incarnation(), DownCause.CRASHED, nowMs);
         assertThat(tick()).isNull();
     }
 }

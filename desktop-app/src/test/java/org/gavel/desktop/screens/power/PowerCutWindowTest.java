@@ -19,6 +19,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -104,8 +105,8 @@ class PowerCutWindowTest {
     void shouldRestartAllCrashedNodesAtOnce() {
         FakeFeed feed = FakeFeed.ringOf(NODES);
         feed.whyNoRestart("");
-        feed.lose(Statuses.member(3, NODES), "its port is closed");
-        feed.lose(Statuses.member(4, NODES), "its port is closed");
+        feed.lose(Statuses.member(3, NODES), DownCause.CRASHED);
+        feed.lose(Statuses.member(4, NODES), DownCause.CRASHED);
         window = TestWindow.open(feed);
         press(Ids.Cluster.SWITCH_ON);
         assertThat(feed.asked)

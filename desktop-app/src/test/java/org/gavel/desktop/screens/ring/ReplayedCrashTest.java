@@ -10,6 +10,7 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.desktop.ui.RoleMark;
 import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.wire.InjectedFault;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +31,9 @@ class ReplayedCrashTest {
 
         assertThat(note(now, view)).contains("isolated");
         assertThat(note(replayed, view)).startsWith("Crashed").doesNotContain("isolated");
-        assertThat(note(replayed.asShutDown(), view)).startsWith("Shut down").doesNotContain("isolated");
+        assertThat(note(replayed.downBy(DownCause.SHUT_DOWN), view))
+                .startsWith("Shut down")
+                .doesNotContain("isolated");
     }
 
     private static String note(NodeView node, ClusterView view) {

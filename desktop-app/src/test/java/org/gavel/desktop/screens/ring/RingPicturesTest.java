@@ -36,6 +36,7 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -112,7 +113,7 @@ class RingPicturesTest {
         NodeStatus before = Statuses.named(Statuses.member(crashed - 1, nodes), "workstation-1");
         feed.say(Statuses.successor(before, Statuses.uid(crashed + 1)));
         feed.say(Statuses.named(Statuses.member(crashed + 1, nodes), "workstation-2"));
-        feed.lose(Statuses.member(crashed, nodes), "its port is gone");
+        feed.lose(Statuses.member(crashed, nodes), DownCause.CRASHED);
         ClusterView view = model.absorb(feed.take());
         draw(view, 14, 710, 570, ring -> {
             assertThat(ring.lookupAll(".arrow")).hasSize(nodes - 1);
@@ -346,7 +347,7 @@ class RingPicturesTest {
         feed.say(Statuses.of(2, nodes, "active", "lamp-3", log));
         feed.say(Statuses.of(3, nodes, "follower", "lamp-3", log));
         feed.say(Statuses.named(Statuses.member(nodes - 1, nodes), "auction-house-node-with-forty-letters-in"));
-        feed.lose(Statuses.of(2, nodes, "active", "lamp-3", log), "its port is gone");
+        feed.lose(Statuses.of(2, nodes, "active", "lamp-3", log), DownCause.CRASHED);
         ClusterView v = model.absorb(feed.take());
         return new ClusterView(
                 v.nowMs(),
@@ -367,6 +368,7 @@ class RingPicturesTest {
                 v.eventsDropped(),
                 v.market(),
                 v.power(),
-                Accounts.of(v.nodes(), v.power(), v.market()));
+                Accounts.of(v.nodes(), v.power(), v.market()),
+                v.episodes());
     }
 }

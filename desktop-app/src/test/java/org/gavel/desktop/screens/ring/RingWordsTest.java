@@ -13,6 +13,7 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.RoleMark.Kind;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.junit.jupiter.api.Test;
 
@@ -40,7 +41,7 @@ class RingWordsTest {
     @Test
     void shouldSayHowLongANodeHasBeenDownOrSilent() {
         view();
-        feed.lose(Statuses.member(2, NODES), "its port is gone");
+        feed.lose(Statuses.member(2, NODES), DownCause.CRASHED);
         feed.pass(5_000);
         IntStream.range(0, NODES).filter(i -> i != 2 && i != 3).forEach(i -> feed.say(Statuses.member(i, NODES)));
         assertThat(note(2)).isEqualTo("Crashed · down for 5 s");
@@ -68,9 +69,9 @@ class RingWordsTest {
     void shouldDeclareNoNodeDeadWhenTheAppItselfMayBeUnplugged() {
         view();
         feed.pass(20_000);
-        feed.lose(Statuses.member(0, NODES), "its port is gone");
+        feed.lose(Statuses.member(0, NODES), DownCause.CRASHED);
         for (int number = 1; number < NODES; number++) {
-            feed.lose(Statuses.member(number, NODES), "it is silent");
+            feed.lose(Statuses.member(number, NODES), DownCause.SILENT);
         }
         assertThat(note(0)).startsWith("Crashed");
         assertThat(note(1)).isEqualTo("Unknown · last seen 20 s ago");
@@ -133,7 +134,7 @@ class RingWordsTest {
         assertThat(CentreText.of(view(), "", board(false)))
                 .extracting(CentreText::title, CentreText::price, CentreText::clock, CentreText::state)
                 .containsExactly("Lamp", "€55", "8:44 left", "1 auctioneer, 1 follower");
-        feed.lose(Statuses.of(1, NODES, "active", "lamp-3", null), "its port is gone");
+        feed.lose(Statuses.of(1, NODES, "active", "lamp-3", null), DownCause.CRASHED);
         assertThat(CentreText.of(view(), "", board(true)))
                 .extracting(CentreText::clock, CentreText::state)
                 .containsExactly("Paused at 8:44", "Electing an auctioneer");

@@ -14,11 +14,13 @@ import org.gavel.desktop.feed.FeedBuffer;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.election.ElectionHistory;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 import org.junit.jupiter.api.Test;
@@ -60,7 +62,7 @@ class DiagramLayoutTest {
         killed = auctioneer.uid();
         killedAtMs = nowMs();
         auctioneer.kill();
-        buffer.lost(killed.toString(), auctioneer.self().incarnation(), "its port is closed", killedAtMs + 20);
+        buffer.lost(killed.toString(), auctioneer.self().incarnation(), DownCause.CRASHED, killedAtMs + 20);
         pass(5_000);
         world.restart(auctioneer, false, true);
         pass(4_000);
@@ -92,8 +94,14 @@ class DiagramLayoutTest {
     void shouldEndAKilledLeadersLineAtItsCrashIfTheAppSawNeitherThatNorTheRestart() {
         simulate(1);
         TimelineModel late = new TimelineModel();
-        late.know(List.of(), cluster.absorb(buffer.take(nowMs())).elections().all());
-        late.add(events.stream().filter(event -> !event.is(TraceKind.START)).toList());
+        FeedBuffer memory = new FeedBuffer();
+        ClusterModel opened = new ClusterModel();
+        memory.remember(
+                events.stream().filter(event -> !event.is(TraceKind.START)).toList());
+        for (long laterMs : List.of(0L, ElectionHistory.RECALL_MS)) {
+            FeedFrame frame = memory.take(nowMs() + laterMs);
+            late.absorb(new Tick(opened.absorb(frame), List.of(), frame.remembered(), false));
+        }
         late.update();
 
         SpaceTimeDiagram diagram = late.diagram();
@@ -179,7 +187,8 @@ class DiagramLayoutTest {
         simulate(9);
         long nowMs = nowMs() + 1_000;
         world.livingNodes()
-                .forEach(node -> buffer.lost(node.uid().toString(), node.self().incarnation(), "no response", nowMs));
+                .forEach(
+                        node -> buffer.lost(node.uid().toString(), node.self().incarnation(), DownCause.SILENT, nowMs));
         model.absorb(new Tick(cluster.absorb(buffer.take(nowMs)), List.of(), List.of(), false));
         model.update();
         assertThat(model.diagram().spans())
@@ -194,7 +203,7 @@ class DiagramLayoutTest {
         SimulatedNode frozen = world.manager();
         frozen.pause(6_000);
         world.run(500);
-        buffer.lost(frozen.uid().toString(), frozen.self().incarnation(), "no response", nowMs());
+        buffer.lost(frozen.uid().toString(), frozen.self().incarnation(), DownCause.SILENT, nowMs());
         model.absorb(new Tick(cluster.absorb(buffer.take(nowMs())), List.of(), List.of(), false));
         model.update();
         assertThat(last(model.diagram(), Symbol.CRASH).note()).isEqualTo(frozen.name() + " stopped responding");

@@ -73,7 +73,7 @@ abstract class ConsoleCommand extends ClientCommand {
                 throw new RefusedException(target.node().name() + " was started without --allow-faults");
             }
             if (!FoundNodes.isDown(target)) {
-                faults.put(target.node(), fault);
+                faults.put(target.node(), fault.causedBy(options.as()));
             }
         });
         await(console.call(each -> each.inject(faults)));

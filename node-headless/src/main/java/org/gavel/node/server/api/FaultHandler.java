@@ -12,6 +12,8 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.text.Names;
+import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.InjectedFault;
 import org.gavel.protocol.wire.InjectedFault.Kind;
@@ -81,12 +83,17 @@ public final class FaultHandler {
     public void onFault(NodeRef client, Message.Fault command) {
         Optional<InjectedFault> fault = Worded.find(Kind.class, command.fault())
                 .map(kind -> new InjectedFault(
-                        kind, command.forMs(), command.peers(), command.percent(), command.delayMs()));
+                        kind, command.forMs(), command.peers(), command.percent(), command.delayMs(), user(command)));
         String refusal = refusal(command, fault);
         links.send(client, Links.NODE_GROUP, new Message.FaultReply(command.requestId(), refusal.isEmpty(), refusal));
         if (refusal.isEmpty()) {
             inject(fault.orElseThrow());
         }
+    }
+
+    /** Every status repeats the name, so one that no client would send is left out. */
+    private static String user(Message.Fault command) {
+        return command.by().length() > Names.CHARS_MAX ? "" : PlainText.line(command.by());
     }
 
     private String refusal(Message.Fault command, Optional<InjectedFault> fault) {
@@ -122,7 +129,9 @@ public final class FaultHandler {
         Running added = new Running(fault, host.nowMs() + START_DELAY_MS + fault.forMs());
         running.keySet().removeIf(kind -> kind.separates() && fault.kind().separates());
         running.put(fault.kind(), added);
-        trace(TraceKind.FAULT_INJECTED, fault.phrase() + " on request");
+        trace(
+                TraceKind.FAULT_INJECTED,
+                fault.phrase() + " on request" + (fault.by().isEmpty() ? "" : " of " + fault.by()));
         // The delay counts from the end of this event-loop iteration, because nothing is sent before that.
         host.atEndOfPass(() -> host.schedule(START_DELAY_MS, () -> start(added)));
     }

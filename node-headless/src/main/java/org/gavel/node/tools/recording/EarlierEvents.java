@@ -11,6 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.TracedCommit;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
@@ -109,6 +110,18 @@ public final class EarlierEvents {
 
     private static <T> Stream<T> listed(List<T> orNull) {
         return Stream.ofNullable(orNull).flatMap(List::stream).filter(Objects::nonNull);
+    }
+
+    /** Returns the cause that a recording's reason for the loss of a node names. */
+    static DownCause downCause(String why) {
+        if (why.contains("shut down") || why.contains("said goodbye")) {
+            return DownCause.SHUT_DOWN;
+        } else if (why.equals("its power was cut")) {
+            return DownCause.POWER_OFF;
+        }
+        return Stream.of("its port is", "exited", "has ended", "crashed").anyMatch(why::contains)
+                ? DownCause.CRASHED
+                : DownCause.SILENT;
     }
 
     /** Returns the event with the facts that only its sentence names. */

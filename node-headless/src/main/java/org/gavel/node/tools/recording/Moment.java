@@ -1,5 +1,6 @@
 package org.gavel.node.tools.recording;
 
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
 
@@ -10,9 +11,9 @@ import org.gavel.protocol.trace.TraceEvent;
  * @param status or null
  * @param event  or null
  * @param lost   uid of the lost node, 16 hex digits, or null
- * @param why    it counts as lost, or null
+ * @param cause  how that node went down, or null
  */
-public record Moment(long atMs, NodeStatus status, TraceEvent event, String lost, String why) {
+public record Moment(long atMs, NodeStatus status, TraceEvent event, String lost, DownCause cause) {
     public static Moment of(long atMs, NodeStatus status) {
         return new Moment(atMs, status, null, null, null);
     }
@@ -21,7 +22,7 @@ public record Moment(long atMs, NodeStatus status, TraceEvent event, String lost
         return new Moment(atMs, null, event, null, null);
     }
 
-    public static Moment lost(long atMs, String uid, String why) {
-        return new Moment(atMs, null, null, uid, why);
+    public static Moment lost(long atMs, String uid, DownCause cause) {
+        return new Moment(atMs, null, null, uid, cause);
     }
 }

@@ -17,6 +17,7 @@ import org.gavel.node.text.AtomicFile;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SavedJson;
 import org.gavel.node.text.SavedText;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.MonitorJson;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.RecordingLines;
@@ -24,6 +25,7 @@ import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceJson;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.protocol.wire.Worded;
 
 /** Reads and writes recording files. {@link RecordingLines} defines the format. */
 public final class TraceFile {
@@ -58,7 +60,7 @@ public final class TraceFile {
                 ? RecordingLines.of(moment.atMs(), moment.status())
                 : moment.event() != null
                         ? RecordingLines.of(moment.atMs(), moment.event())
-                        : RecordingLines.lost(moment.atMs(), moment.lost(), moment.why());
+                        : RecordingLines.lost(moment.atMs(), moment.lost(), moment.cause());
         return line.toString();
     }
 
@@ -168,7 +170,9 @@ public final class TraceFile {
             return Moment.of(atMs, earlier.next(event));
         }
         if (line.has("lost")) {
-            return Moment.lost(atMs, line.uid("lost").toString(), line.textOr("why", TEXT_CHARS_MAX, "not responding"));
+            DownCause told = EarlierEvents.downCause(line.textOr("why", TEXT_CHARS_MAX, ""));
+            DownCause cause = Worded.findOr(DownCause.class, line.textOr("cause", TEXT_CHARS_MAX, ""), told);
+            return Moment.lost(atMs, line.uid("lost").toString(), cause);
         }
         throw new MalformedException("the line is not a status, an event or the loss of a node");
     }

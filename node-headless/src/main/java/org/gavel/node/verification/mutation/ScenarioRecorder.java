@@ -17,6 +17,7 @@ import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.AuctionTraceKind;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.RecordingLines;
 import org.gavel.protocol.trace.TraceEvent;
@@ -168,7 +169,7 @@ final class ScenarioRecorder {
                 }
             } else if (crashed.add(node)) {
                 lines.add(RecordingLines.lost(
-                        monitorHost.wallClockMs(), node.uid().toString(), "it crashed"));
+                        monitorHost.wallClockMs(), node.uid().toString(), DownCause.CRASHED));
             }
         }
         world.in(POLL_MS, this::pollStatuses);

@@ -164,7 +164,7 @@ public final class SimulatedNode implements NodeControl {
     }
 
     private static InjectedFault partitionFrom(List<SimulatedNode> nodes) {
-        return new InjectedFault(InjectedFault.Kind.PARTITION, InjectedFault.DURATION_MS_MAX, nodes.stream().map(SimulatedNode::uid).toList(), 0, 0);
+        return new InjectedFault(InjectedFault.Kind.PARTITION, InjectedFault.DURATION_MS_MAX, nodes.stream().map(SimulatedNode::uid).toList(), 0, 0, "");
     }
 
     /** As the program does: it says why, and ends. */

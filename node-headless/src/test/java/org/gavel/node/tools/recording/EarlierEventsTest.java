@@ -2,10 +2,12 @@ package org.gavel.node.tools.recording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.RecordingLines;
 import org.gavel.protocol.monitor.TracedCommit;
 import org.gavel.protocol.trace.TraceEvent;
@@ -17,6 +19,8 @@ import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Finding;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EarlierEventsTest {
     private static Entry replayed(String kind, String sentence) throws MalformedException {
@@ -44,6 +48,25 @@ class EarlierEventsTest {
                 .isEqualTo(new Finding(FailureCause.PORT_UNREACHABLE, true, true));
         assertThat(EarlierEvents.completed(verdict("it said goodbye")).isShutdownNotice())
                 .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "said goodbye, SHUT_DOWN",
+        "shut down, SHUT_DOWN",
+        "its port is gone, CRASHED",
+        "its port is closed; 1 of 5 other nodes declared it dead, CRASHED",
+        "its process has exited, CRASHED",
+        "its power was cut, POWER_OFF",
+        "no response for 8 s, SILENT"
+    })
+    void shouldReadWhyANodeWasLost(String why, DownCause cause) throws MalformedException {
+        JsonObject line = RecordingLines.lost(1, new Uid(7).toString(), cause);
+        JsonObject earlier = line.deepCopy();
+        earlier.remove("cause");
+        earlier.addProperty("why", why);
+        List<String> lines = List.of(RecordingLines.head("lab").toString(), earlier.toString(), line.toString());
+        assertThat(TraceFile.of(lines).moments()).extracting(Moment::cause).containsExactly(cause, cause);
     }
 
     @Test

@@ -10,6 +10,7 @@ import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.monitor.ClusterWatcher;
+import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.WatchListener;
 import org.gavel.protocol.trace.TraceEvent;
@@ -92,7 +93,7 @@ class EventHistoryRecallTest {
         }
 
         @Override
-        public void onLost(NodeRef node, String why) {
+        public void onLost(NodeRef node, DownCause cause) {
             // The history that the node has already sent is kept.
         }
     }

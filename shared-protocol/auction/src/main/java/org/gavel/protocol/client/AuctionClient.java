@@ -70,6 +70,7 @@ public final class AuctionClient {
     private static final Gson GSON = new Gson();
 
     private final PeerId self;
+    private final String user;
     private final ClientContext context;
     private final ServerCalls calls;
     private final FaultCalls faults;
@@ -95,6 +96,7 @@ public final class AuctionClient {
     public AuctionClient(Host host, ClientSettings settings, LinksFactory factory) {
         NodeRef here = new NodeRef(new Uid(host.random() | 1), host.wallClockMs(), host.address(), settings.name(), ProcessIdentity.UNKNOWN);
         self = here.peer();
+        user = settings.name();
         Links links = factory.create(here, new Dispatcher());
         context = ClientContext.of(host, links, settings);
         calls = new ServerCalls(host, links, settings);
@@ -310,7 +312,7 @@ public final class AuctionClient {
      */
     public CompletableFuture<NodeInfo> fault(String node, String fault, long forMs) {
         return status().thenApply(status -> status.resolve(node))
-            .thenCompose(found -> faults.send(found.ref(), id -> new Message.Fault(id, found.ref().peer(), fault, forMs, List.of(), 0, 0)).thenApply(accepted -> found));
+            .thenCompose(found -> faults.send(found.ref(), id -> new Message.Fault(id, found.ref().peer(), fault, forMs, List.of(), 0, 0, user)).thenApply(accepted -> found));
     }
 
     /** The operator's word that a node has ended for good (protocol.md sections 5 and 8); what it may lose was asked before. */

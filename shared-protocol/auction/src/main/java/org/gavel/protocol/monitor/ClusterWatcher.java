@@ -219,7 +219,7 @@ public final class ClusterWatcher {
         long now = host.nowMs();
         for (Watched watched : new ArrayList<>(nodes.values())) {
             if (now - watched.heardMs > LEASE_MS) {
-                loseSilent(watched.node.peer(), "no response for " + LEASE_MS / 1_000 + " s");
+                loseSilent(watched.node.peer());
             } else if (needsRenewal(watched)) {
                 subscribe(watched);
             }
@@ -266,21 +266,21 @@ public final class ClusterWatcher {
         listener.onMemory(nodes.get(peer).node, events);
     }
 
-    private void loseSilent(PeerId peer, String why) {
+    private void loseSilent(PeerId peer) {
         if (nodes.containsKey(peer)) {
             silent.put(peer, nodes.get(peer).node);
         }
-        lose(peer, why);
+        lose(peer, DownCause.SILENT);
     }
 
-    private void lose(PeerId peer, String why) {
+    private void lose(PeerId peer, DownCause cause) {
         memories.onLost(peer);
         Watched watched = nodes.remove(peer);
         if (watched != null) {
             losses.put(peer, new Loss(host.nowMs(), links.current(watched.node).address()));
             links.unwatch(watched.node);
             links.close(watched.node);
-            listener.onLost(watched.node, why);
+            listener.onLost(watched.node, cause);
         }
     }
 
@@ -376,7 +376,7 @@ public final class ClusterWatcher {
                 case ANNOUNCE -> found(((Message.Announce) message).inm());
                 case HELLO -> found(((Message.Hello) message).node());
                 case STATUS, TRACES, RECALLED, REFUSED -> read(from, message);
-                case GOODBYE -> lose(((Message.Goodbye) message).leaver(), "shut down");
+                case GOODBYE -> lose(((Message.Goodbye) message).leaver(), DownCause.SHUT_DOWN);
                 case PROBE_REPLY -> Optional.ofNullable(silent.get(from)).ifPresent(ClusterWatcher.this::found);
                 case PROBE -> answerProbe(from, address, group, (Message.Probe) message);
                 default -> {}
@@ -391,13 +391,13 @@ public final class ClusterWatcher {
 
         @Override
         public void onUnacknowledged(PeerId peer) {
-            loseSilent(peer, "does not acknowledge messages");
+            loseSilent(peer);
         }
 
         @Override
         public void onCrashHint(PeerId peer) {
             Watched watched = nodes.get(peer);
-            lose(peer, "its port is closed");
+            lose(peer, DownCause.CRASHED);
             if (watched != null && !watched.foundAt.equals(watched.node.address())) {
                 losses.remove(peer);
                 found(watched.node);

@@ -40,12 +40,12 @@ public final class RecordingLines {
     }
 
     /**
-     * Returns the line for a node that has stopped responding.
+     * Returns the line for a node that has gone down.
      *
      * @param uid the node ID, as 16 hex digits
      */
-    public static JsonObject lost(long atMs, String uid, String why) {
-        return Json.object("atMs", atMs, "lost", uid, "why", why);
+    public static JsonObject lost(long atMs, String uid, DownCause cause) {
+        return Json.object("atMs", atMs, "lost", uid, "why", cause.reason(), "cause", cause.word());
     }
 
     /** Returns true if the event reports the loss of an accepted bid, or a message that carried that bid. */

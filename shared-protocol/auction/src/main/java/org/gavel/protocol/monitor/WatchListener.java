@@ -23,5 +23,5 @@ public interface WatchListener {
     default void onRefusal(String sentence) {}
 
     /** Reports that a node has exited or is cut off. If it returns, its statuses resume. */
-    void onLost(NodeRef node, String why);
+    void onLost(NodeRef node, DownCause cause);
 }

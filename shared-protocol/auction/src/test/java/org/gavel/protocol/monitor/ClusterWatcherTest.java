@@ -114,7 +114,7 @@ class ClusterWatcherTest {
         }
 
         @Override
-        public void onLost(NodeRef node, String why) {
+        public void onLost(NodeRef node, DownCause cause) {
             // No node is lost in this test.
         }
     }

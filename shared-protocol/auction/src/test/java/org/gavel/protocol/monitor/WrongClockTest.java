@@ -110,7 +110,7 @@ class WrongClockTest implements WatchListener {
     }
 
     @Override
-    public void onLost(NodeRef from, String why) {
-        throw new AssertionError(why);
+    public void onLost(NodeRef from, DownCause cause) {
+        throw new AssertionError(cause);
     }
 }

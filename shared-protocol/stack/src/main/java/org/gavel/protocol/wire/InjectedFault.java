@@ -12,8 +12,9 @@ import org.gavel.protocol.text.Plurals;
  * @param peers the nodes on the other sides of a partition
  * @param percent the share of the incoming datagrams that is lost or delayed
  * @param delayMs how late those datagrams are
+ * @param by the name that the user has given, which nobody has verified; empty if there is none
  */
-public record InjectedFault(Kind kind, long forMs, List<Uid> peers, int percent, long delayMs) {
+public record InjectedFault(Kind kind, long forMs, List<Uid> peers, int percent, long delayMs, String by) {
     public static final long DURATION_MS_MAX = 3_600_000;
     public static final long DELAY_MS_MAX = 10_000;
     public static final InjectedFault HEAL = of(Kind.HEAL, 0);
@@ -59,21 +60,27 @@ public record InjectedFault(Kind kind, long forMs, List<Uid> peers, int percent,
 
     public InjectedFault {
         peers = peers == null ? List.of() : List.copyOf(peers);
+        by = by == null ? "" : by;
     }
 
     /** Returns a fault that has nothing but a duration. */
     public static InjectedFault of(Kind kind, long forMs) {
-        return new InjectedFault(kind, forMs, List.of(), 0, 0);
+        return new InjectedFault(kind, forMs, List.of(), 0, 0, "");
     }
 
     /** Returns the same fault with another remaining time. */
     public InjectedFault lasting(long ms) {
-        return new InjectedFault(kind, ms, peers, percent, delayMs);
+        return new InjectedFault(kind, ms, peers, percent, delayMs, by);
+    }
+
+    /** Returns the same fault as this user causes it. */
+    public InjectedFault causedBy(String user) {
+        return new InjectedFault(kind, forMs, peers, percent, delayMs, user);
     }
 
     /** Returns the command that asks this incarnation of a node for the fault. */
     public Message.Fault command(long requestId, PeerId target) {
-        return new Message.Fault(requestId, target, kind.word(), forMs, peers, percent, delayMs);
+        return new Message.Fault(requestId, target, kind.word(), forMs, peers, percent, delayMs, by);
     }
 
     /** Describes the fault as the predicate of a sentence about the node, without its duration. */

@@ -338,7 +338,7 @@ public sealed interface Message {
     }
 
     /** Asks one incarnation of a node for an {@link InjectedFault}. {@code fault} is the word of its kind. */
-    record Fault(long requestId, PeerId target, String fault, long forMs, List<Uid> peers, int percent, long delayMs) implements Message {
+    record Fault(long requestId, PeerId target, String fault, long forMs, List<Uid> peers, int percent, long delayMs, String by) implements Message {
         @Override
         public boolean needsSignature() {
             return true;

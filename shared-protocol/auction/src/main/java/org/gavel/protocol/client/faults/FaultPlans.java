@@ -30,25 +30,25 @@ public final class FaultPlans {
                     .flatMap(List::stream)
                     .filter(node -> !side.contains(node))
                     .toList();
-            plan.putAll(each(side, new InjectedFault(Kind.PARTITION, forMs, others, 0, 0)));
+            plan.putAll(each(side, new InjectedFault(Kind.PARTITION, forMs, others, 0, 0, "")));
         }
         return plan;
     }
 
     /** Drops the datagrams from the first side to the second, and lets those in the other direction pass. */
     public static Map<Uid, InjectedFault> oneWay(List<Uid> from, List<Uid> to, long forMs) {
-        Map<Uid, InjectedFault> plan = each(from, new InjectedFault(Kind.MUTE, forMs, to, 0, 0));
-        plan.putAll(each(to, new InjectedFault(Kind.DEAF, forMs, from, 0, 0)));
+        Map<Uid, InjectedFault> plan = each(from, new InjectedFault(Kind.MUTE, forMs, to, 0, 0, ""));
+        plan.putAll(each(to, new InjectedFault(Kind.DEAF, forMs, from, 0, 0, "")));
         return plan;
     }
 
     /** Loses a share of the datagrams to these nodes. */
     public static Map<Uid, InjectedFault> loss(Collection<Uid> nodes, int percent, long forMs) {
-        return each(nodes, new InjectedFault(Kind.LOSE, forMs, List.of(), percent, 0));
+        return each(nodes, new InjectedFault(Kind.LOSE, forMs, List.of(), percent, 0, ""));
     }
 
     /** Delays a share of the datagrams to these nodes. */
     public static Map<Uid, InjectedFault> delay(Collection<Uid> nodes, int percent, long delayMs, long forMs) {
-        return each(nodes, new InjectedFault(Kind.DELAY, forMs, List.of(), percent, delayMs));
+        return each(nodes, new InjectedFault(Kind.DELAY, forMs, List.of(), percent, delayMs, ""));
     }
 }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.gavel.desktop.feed.SimulationSize;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.Tick;
-import org.gavel.desktop.screens.ring.Detection.Accuser;
+import org.gavel.desktop.model.Witness;
 import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -19,13 +19,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Compares what the ring shows of silent nodes with what simulated nodes really do. */
-class DetectionsTest {
+class DetectionTest {
     private record Frame(ClusterView view, Map<Uid, Detection> detected) {
         String stage(Uid node) {
             Detection detection = detected.getOrDefault(node, Detection.NONE);
             return detection.foremost().stream()
                     .map(accuser -> view.nameOf(accuser.uid())
-                            + (accuser.decided() ? " decided after " : " sent ")
+                            + (accuser.hasVerdict() ? " decided after " : " sent ")
                             + ProbeLayer.words(accuser))
                     .findFirst()
                     .orElse(detection.missed() + " missed");
@@ -34,7 +34,6 @@ class DetectionsTest {
 
     private final WatchedWorld watched = new WatchedWorld(5);
     private final World world = watched.world();
-    private final Detections detections = new Detections();
     private final List<Frame> frames = new ArrayList<>();
     private final List<TraceEvent> events = new ArrayList<>();
     /** The nodes of a machine that does not run the manager. */
@@ -54,9 +53,8 @@ class DetectionsTest {
 
     private void run(long ms) {
         watched.run(ms, tick -> {
-            detections.absorb(tick);
             events.addAll(tick.events());
-            frames.add(new Frame(tick.view(), detections.at(tick.view())));
+            frames.add(new Frame(tick.view(), Detection.in(tick.view())));
         });
     }
 
@@ -110,16 +108,16 @@ class DetectionsTest {
         }
     }
 
-    private boolean isTraced(Accuser accuser, Uid node, long nowMs) {
+    private boolean isTraced(Witness accuser, Uid node, long nowMs) {
         return events.stream()
-                .anyMatch(event -> event.is(accuser.decided() ? TraceKind.DEAD : TraceKind.SUSPECTED)
+                .anyMatch(event -> event.is(accuser.hasVerdict() ? TraceKind.DEAD : TraceKind.SUSPECTED)
                         && event.node().equals(accuser.uid())
                         && event.subject().equals(node)
                         && event.atMs() <= nowMs);
     }
 
     @Test
-    void shouldAnswerForAnEarlierViewUntilTheFeedJumps() {
+    void shouldAnswerForAnEarlierView() {
         Uid silent = machine.get(0).uid();
         machine.get(0).pause(60_000);
         run(16_000);
@@ -127,12 +125,18 @@ class DetectionsTest {
                 .filter(frame -> frame.stage(silent).endsWith("sent 2 probes"))
                 .reduce((first, second) -> second)
                 .orElseThrow();
-        assertThat(earlier.detected().get(silent).accusers().get(0).probes()).hasSize(2);
-        assertThat(detections.at(earlier.view())).isEqualTo(earlier.detected());
-        detections.absorb(new Tick(watched.view(), List.of(), List.of(), true));
-        assertThat(detections.at(earlier.view()).get(silent).accusers())
-                .as("the statuses name the accuser, as in a recording without probes")
-                .containsExactly(new Accuser(world.manager().uid(), List.of(), false));
+        assertThat(earlier.detected().get(silent).accusers().get(0).probes()).isEqualTo(2);
+        assertThat(Detection.in(earlier.view())).isEqualTo(earlier.detected());
+    }
+
+    @Test
+    void shouldTakeTheAccuserFromTheStatusesIfNoEventNamesIt() {
+        Uid silent = machine.get(0).uid();
+        watched.missEventsOf(Set.of(world.manager().uid()));
+        machine.get(0).pause(60_000);
+        run(16_000);
+        assertThat(frames)
+                .anyMatch(frame -> frame.stage(silent).equals(world.manager().name() + " sent Probing"));
     }
 
     @Test

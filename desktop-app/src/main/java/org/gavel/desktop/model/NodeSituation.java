@@ -1,0 +1,58 @@
+package org.gavel.desktop.model;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongPredicate;
+import org.gavel.desktop.feed.NodeReport;
+import org.gavel.protocol.client.status.Duty;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.DownCause;
+import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.monitor.StatusReports;
+import org.gavel.protocol.replication.GroupReport;
+import org.gavel.protocol.wire.InjectedFault;
+
+/**
+ * The duties and the injected faults that a node had at one time.
+ *
+ * @param auctionId the auction that it served, or an empty string
+ * @param group the number of that auction's group
+ */
+public record NodeSituation(
+        boolean isManager, String auctionId, long group, boolean isAuctioneer, List<InjectedFault> faults) {
+    static NodeSituation of(NodeStatus status) {
+        boolean isManager = status.duty() == Duty.INM;
+        return new NodeSituation(
+                isManager,
+                status.auctionId(),
+                NodeReport.auctionGroup(status),
+                isManager
+                        ? StatusReports.ofAuction(status)
+                                .filter(GroupReport::leads)
+                                .isPresent()
+                        : Role.of(status.duty()) == Role.ACTIVE,
+                status.faultsAfter(0));
+    }
+
+    /** Adds the offices of the groups that have elected the node. It may have gone down before it reported them. */
+    NodeSituation electedBy(LongPredicate hasElected) {
+        return new NodeSituation(
+                isManager || hasElected.test(Links.RING_GROUP),
+                auctionId,
+                group,
+                isAuctioneer || hasElected.test(group),
+                faults);
+    }
+
+    /** Returns the first of its faults that takes a node down in this way. */
+    Optional<InjectedFault> faultThatCauses(DownCause cause) {
+        return faults.stream()
+                .filter(fault -> switch (fault.kind()) {
+                    case KILL, KEEP_DOWN -> cause == DownCause.CRASHED;
+                    case PAUSE, ISOLATE -> cause == DownCause.SILENT;
+                    case SHUTDOWN -> cause == DownCause.SHUT_DOWN;
+                    default -> false;
+                })
+                .findFirst();
+    }
+}
