@@ -10,7 +10,7 @@ import javafx.scene.image.Image;
 import javafx.scene.image.PixelFormat;
 
 /**
- * A picture in the compressed form that both PNG and PDF store.
+ * A picture in the compressed form that a PNG file stores.
  *
  * @param rows the rows from the top, deflated (RFC 1950); each is a 0 for "no filter" followed by 8-bit red, green and
  *     blue for every pixel

@@ -1,7 +1,7 @@
 /**
- * Writes a picture of a screen as a PNG or PDF file. {@link org.gavel.desktop.export.Picture} decides when a screen
+ * Writes a picture of a screen as a PNG file. {@link org.gavel.desktop.export.Picture} decides when a screen
  * has enough data to be captured.
  *
- * <p>The app's option {@code --snapshot} uses it. Tested in {@code PictureTest} and {@code PdfFileTest}.
+ * <p>The app's option {@code --snapshot} uses it. Tested in {@code PictureTest}.
  */
 package org.gavel.desktop.export;

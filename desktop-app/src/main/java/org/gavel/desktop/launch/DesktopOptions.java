@@ -107,7 +107,7 @@ public final class DesktopOptions {
     @Option(names = "--lesson", paramLabel = "FILE", description = "open a lesson file on the Learn screen")
     Path lesson;
 
-    @Option(names = "--snapshot", paramLabel = "FILE", description = "save a screen as FILE.png, or a page of notes as FILE.pdf, and exit; needs no display")
+    @Option(names = "--snapshot", paramLabel = "FILE", description = "save a screen as FILE.png, or the last election's handout as FILE.html, and exit; needs no display")
     public Path snapshot;
 
     @Option(names = "--screen", paramLabel = "NAME", converter = ScreenConverter.class,
@@ -138,6 +138,7 @@ public final class DesktopOptions {
 
     /** What no option can say by itself. */
     public void check() {
+        require(snapshot == null || !snapshot.toString().matches("(?i).*\\.pdf"), "--snapshot writes no PDF; save the handout as FILE.html, and print that in a browser");
         require(event == null || !demo && replay == null && lesson == null && snapshot == null, "--event cannot be combined with --demo, --replay, --lesson or --snapshot");
         require(atMs == null || replay != null, "--at is a position in a recording, so it needs --replay FILE");
     }

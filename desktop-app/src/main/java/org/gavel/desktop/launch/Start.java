@@ -173,7 +173,7 @@ public final class Start {
             if (!picture.isDone() && ready.getAsBoolean()) {
                 window.scene().getRoot().applyCss();
                 window.scene().getRoot().layout();
-                picture.completeAsync(() -> NotesExport.isPdf(options.snapshot) ? new NotesExport(window).of(NotesPart.PAGE) : png(window.scene().snapshot(null)), Runnable::run);
+                picture.completeAsync(() -> NotesExport.isWebPage(options.snapshot) ? new NotesExport(window).of(NotesPart.PAGE) : png(window.scene().snapshot(null)), Runnable::run);
             }
         });
         return window;

@@ -1,8 +1,7 @@
 package org.gavel.desktop.shell;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -10,15 +9,18 @@ import java.util.function.Supplier;
 import javafx.scene.Scene;
 import javafx.stage.FileChooser;
 import org.gavel.desktop.export.PackedPicture;
-import org.gavel.desktop.export.PdfFile;
 import org.gavel.desktop.export.PngFile;
+import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.model.replay.Recorder;
 import org.gavel.desktop.screens.timeline.PrintedDiagram;
+import org.gavel.desktop.shell.snapshot.Handout;
+import org.gavel.desktop.shell.snapshot.HandoutPage;
 import org.gavel.desktop.shell.snapshot.NotesPage;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.NotesPart;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.SaveDialog;
+import org.gavel.node.text.AtomicFile;
 
 /** Exports pages for a student's notes, at print resolution and always in the light theme. */
 public final class NotesExport {
@@ -31,7 +33,7 @@ public final class NotesExport {
         this.desk = desk;
     }
 
-    /** Copies what the app knows now. The result writes a PDF if the file's name ends in .pdf, and else a PNG. */
+    /** Copies what the app knows now. The result writes a handout as a web page, and any other part as a PNG. */
     public SaveDialog.Writing of(NotesPart part) {
         NotesPage.Content content = new NotesPage.Content(
                 part,
@@ -41,21 +43,20 @@ public final class NotesExport {
                 desk.selectedAuction().get());
         Recorder recorded = desk.past().recorder().copy();
         return file -> {
-            List<PackedPicture> sheets = draw(content, recorded, isPdf(file));
-            if (isPdf(file)) {
-                PdfFile.write(sheets, part.title() + ", cluster " + content.cluster(), file);
-            } else {
-                PngFile.write(sheets.get(0), file);
+            if (part.isHandout()) {
+                Election election = content.election()
+                        .orElseThrow(() -> new IllegalStateException(
+                                "The app knows of no election yet. Kill a leader, and export the next one."));
+                String html = HandoutPage.html(new Handout(election), content.about(), part == NotesPart.BLANK);
+                AtomicFile.writePublicDocument(file, out -> out.write(html.getBytes(StandardCharsets.UTF_8)));
+                return Notice.of("Exported", file.toString()).withAction("Open", () -> desk.openInBrowser(file));
             }
+            PngFile.write(draw(content, recorded), file);
             return Notice.of("Exported", file.toString());
         };
     }
 
-    private List<PackedPicture> draw(NotesPage.Content content, Recorder recorded, boolean onSheets) {
-        if (content.part() == NotesPart.PAGE && content.election().isEmpty()) {
-            throw new IllegalStateException(
-                    "The app knows of no election yet. Kill a leader, and export the next one.");
-        }
+    private PackedPicture draw(NotesPage.Content content, Recorder recorded) {
         Optional<PrintedDiagram> diagram = content.election()
                 .filter(any -> content.part() == NotesPart.DIAGRAM)
                 .map(election -> new PrintedDiagram(election, recorded.events(), content.view()));
@@ -68,24 +69,21 @@ public final class NotesExport {
             Theme.lighten(new Scene(built), desk.window().getScene());
             return built;
         });
-        List<PackedPicture> sheets = new ArrayList<>();
-        for (NotesPage.Band sheet : onFxThread(() -> page.layOut(onSheets))) {
-            PackedPicture.Packer packer = new PackedPicture.Packer(NotesPage.WIDTH * NotesPage.SCALE);
-            for (int top = sheet.top(); top < sheet.bottom(); top += STRIP) {
-                NotesPage.Band strip = new NotesPage.Band(top, Math.min(top + STRIP, sheet.bottom()));
-                packer.add(onFxThread(() -> page.draw(strip)));
-            }
-            sheets.add(packer.done());
+        int height = onFxThread(page::layOut);
+        PackedPicture.Packer packer = new PackedPicture.Packer(NotesPage.WIDTH * NotesPage.SCALE);
+        for (int next = 0; next < height; next += STRIP) {
+            int top = next;
+            packer.add(onFxThread(() -> page.draw(top, Math.min(STRIP, height - top))));
         }
-        return sheets;
+        return packer.done();
     }
 
     private <T> T onFxThread(Supplier<T> step) {
         return CompletableFuture.supplyAsync(step, desk.ui()).join();
     }
 
-    public static boolean isPdf(Path file) {
-        return file.toString().toLowerCase(Locale.ROOT).endsWith(".pdf");
+    public static boolean isWebPage(Path file) {
+        return file.toString().toLowerCase(Locale.ROOT).endsWith(".html");
     }
 
     void save(NotesPart part) {
@@ -99,16 +97,18 @@ public final class NotesExport {
                             desk.notify(waiting);
                             return of(part);
                         },
-                        new FileChooser.ExtensionFilter("PDF or PNG, by file extension", "*.pdf", "*.png"))
+                        part.isHandout()
+                                ? new FileChooser.ExtensionFilter("Web page for printing", "*.html")
+                                : new FileChooser.ExtensionFilter("PNG picture", "*.png"))
                 .thenRun(() -> desk.withdraw(waiting));
     }
 
     /**
-     * Suggests a file name such as gavel-hall-election.pdf. Characters that are not valid on every system become
+     * Suggests a file name such as gavel-hall-election.html. Characters that are not valid on every system become
      * dashes.
      */
     static String name(String cluster, NotesPart part) {
         String plain = cluster.replaceAll("[^\\p{L}\\p{N}]+", "-").replaceAll("^-|-$", "");
-        return "gavel-" + (plain.isEmpty() ? "" : plain + "-") + part.word() + ".pdf";
+        return "gavel-" + (plain.isEmpty() ? "" : plain + "-") + part.word() + (part.isHandout() ? ".html" : ".png");
     }
 }

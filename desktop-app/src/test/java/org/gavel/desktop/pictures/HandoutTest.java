@@ -1,20 +1,23 @@
 package org.gavel.desktop.pictures;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
-import javafx.scene.Scene;
-import javafx.scene.image.Image;
-import org.gavel.desktop.export.PngFile;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.screens.timeline.DrawnElections;
 import org.gavel.desktop.shell.snapshot.Handout;
-import org.gavel.desktop.testing.FakeFeed;
-import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.shell.snapshot.HandoutPage;
 import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -26,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Lays out the handouts of several elections. {@code -Dgavel.review=FOLDER} saves them as pictures. */
+/** Lays out the handouts of several elections. {@code -Dgavel.review=FOLDER} saves them. */
 @Tag("ci")
 class HandoutTest {
     private static final String LAMP = "lamp-1";
@@ -168,23 +171,69 @@ class HandoutTest {
                 });
     }
 
-    /** Checks that the page is legible, and returns the number of tokens and announcements in its diagram. */
-    private int arrowsOnPage(String name) {
-        try (TestWindow window =
-                TestWindow.open(new FakeFeed(), TestWindow.preferences().withDark(false), false)) {
-            return TestWindow.call(() -> {
-                Scene scene = HandoutScene.of(watched.view(), window.window().scene());
-                Image picture = scene.snapshot(null);
-                String folder = System.getProperty("gavel.review");
-                if (folder != null) {
-                    PngFile.write(picture, Path.of(folder, "handout-" + name + ".png"));
-                }
-                assertThat(Legibility.check(scene, Sample.USUAL)).isEmpty();
-                return scene.getRoot().lookupAll(".handout-arrow.token").size()
-                        + scene.getRoot()
-                                .lookupAll(".handout-arrow.announcement")
-                                .size();
-            });
+    @Test
+    void shouldLeaveTheAnswersOutOfTheBlankPage() {
+        start(5);
+        world.manager().kill();
+        run(4_000);
+
+        String blank = page("blank", true);
+
+        assertThat(page("complete", false))
+                .contains(handout().headline(), "the winner<", "forwarded", "number filled", "arrow token");
+        assertThat(blank)
+                .doesNotContain(
+                        "took over",
+                        "the winner<",
+                        "seat winner",
+                        "forwarded",
+                        "Token ",
+                        "number filled",
+                        "arrow token");
+        handout().rows().forEach(row -> assertThat(blank).contains(row.route()));
+        handout().seats().forEach(seat -> assertThat(blank)
+                .contains(">" + seat.uid().shortForm() + "<", ">" + seat.name() + "<"));
+    }
+
+    @Test
+    void shouldKeepANodesNameAsText() {
+        start(3);
+        world.manager().kill();
+        run(4_000);
+        Election election = handout().election();
+        Election renamed = new Election(
+                election.account(),
+                election.sentence(),
+                election.steps(),
+                election.events(),
+                election.names().keySet().stream().collect(Collectors.toMap(node -> node, node -> "<b>&")));
+
+        assertThatCode(() -> assertThat(HandoutPage.html(new Handout(renamed), "<i>", false))
+                        .contains("&lt;b&gt;&amp;")
+                        .doesNotContain("<b>", "<i>"))
+                .doesNotThrowAnyException();
+    }
+
+    private String page(String name, boolean isBlank) {
+        try {
+            String html = HandoutPage.html(handout(), "Cluster lab", isBlank);
+            String folder = System.getProperty("gavel.review");
+            if (folder != null) {
+                Files.writeString(Path.of(folder, "handout-" + name + ".html"), html);
+            }
+            return html;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
+    }
+
+    /** Returns the number of tokens and announcements in the page's diagram. */
+    private int arrowsOnPage(String name) {
+        String html = page(name, false);
+        assertThat(html).doesNotContain("NaN");
+        return (int) Pattern.compile("class='arrow (token|announcement)")
+                .matcher(html)
+                .results()
+                .count();
     }
 }

@@ -16,9 +16,13 @@ import javafx.scene.Scene;
 import javafx.scene.image.Image;
 import javafx.scene.image.PixelFormat;
 import org.gavel.desktop.export.PngFile;
+import org.gavel.desktop.shell.snapshot.Handout;
+import org.gavel.desktop.shell.snapshot.HandoutPage;
+import org.gavel.desktop.shell.snapshot.NotesPage;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.NotesPart;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -69,7 +73,7 @@ class ManualPictures {
     /** Writes the handout of the election that the animation shows. */
     @Test
     @DisabledIfSystemProperty(named = REVIEW, matches = ".+")
-    void handout() {
+    void handout() throws IOException {
         try (Studio studio = new Studio(ANIMATION_WIDTH, ANIMATION_HEIGHT)) {
             TestWindow.run(() -> studio.app()
                     .preferences()
@@ -83,12 +87,24 @@ class ManualPictures {
                     .filter(election -> election.account().cause().isFailure())
                     .isPresent());
             studio.pass(AFTER_MS);
-            Scene page = TestWindow.call(
-                    () -> HandoutScene.of(studio.view(), studio.app().scene()));
+            Path page = Files.createTempFile("handout", ".html");
+            NotesPage.Content content = new NotesPage.Content(NotesPart.PAGE, "lab", studio.view(), List.of(), "");
+            Files.writeString(
+                    page, HandoutPage.html(new Handout(content.election().orElseThrow()), content.about(), false));
 
-            write(snapshot(page), PICTURES.resolve("handout.png"));
-            assertThat(TestWindow.call(() -> Legibility.check(page, Sample.USUAL)))
-                    .isEmpty();
+            Process browser = new ProcessBuilder(
+                            "chromium",
+                            "--headless",
+                            "--no-sandbox",
+                            "--hide-scrollbars",
+                            "--disable-background-networking",
+                            "--window-size=794,1123",
+                            "--screenshot=" + PICTURES.resolve("handout.png").toAbsolutePath(),
+                            page.toUri().toString())
+                    .inheritIO()
+                    .start();
+            assertThat(browser.onExit().join().exitValue()).isZero();
+            Files.delete(page);
         }
     }
 

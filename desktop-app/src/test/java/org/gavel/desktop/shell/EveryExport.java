@@ -15,8 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.zip.InflaterInputStream;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.MenuButton;
@@ -111,13 +109,12 @@ final class EveryExport {
         }
         assertThat(TestWindow.call(() -> window.past().recorder().size()))
                 .isGreaterThanOrEqualTo(Recorder.STATUSES_MAX);
-        export("auctioneer.pdf", () -> window.export(NotesPart.PAGE));
+        export("auctioneer.html", () -> window.export(NotesPart.PAGE));
         stage(world -> world.manager().kill());
         pass(1);
         for (NotesPart part : NotesPart.values()) {
-            export(part.word() + ".pdf", () -> window.export(part));
+            export(part.word() + (part.isHandout() ? ".html" : ".png"), () -> window.export(part));
         }
-        export("election.png", () -> window.export(NotesPart.PAGE));
         export("recording.jsonl", () -> press(ScreenId.TIMELINE, Ids.Timeline.EXPORT_TRACE));
         export("shiviz.log", () -> press(ScreenId.TIMELINE, Ids.Timeline.EXPORT_SHIVIZ));
         export("charts.png", () -> press(ScreenId.CHARTS, Ids.Charts.EXPORT));
@@ -171,30 +168,24 @@ final class EveryExport {
                 + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs) + " ms: " + notice);
         assertThat(notice.warning()).isFalse();
         assertThat(chosen).isNotEmptyFile();
-        if (name.endsWith(".pdf")) {
-            checkPages(Files.readAllBytes(chosen));
+        if (name.endsWith(".png") && !name.startsWith("charts")) {
+            checkPicture(Files.readAllBytes(chosen));
         }
     }
 
-    /** Every page must be A4, and mostly but not entirely light. */
-    private static void checkPages(byte[] pdf) throws IOException {
-        String text = new String(pdf, StandardCharsets.ISO_8859_1);
-        Matcher picture = Pattern.compile("/Subtype /Image.*\nstream\n").matcher(text);
-        while (picture.find()) {
-            long light = 0;
-            long all = 0;
-            try (InputStream rows = new InflaterInputStream(new ByteArrayInputStream(pdf, picture.end(), pdf.length))) {
-                for (byte[] part = rows.readNBytes(1 << 16); part.length > 0; part = rows.readNBytes(1 << 16)) {
-                    for (byte value : part) {
-                        light += Byte.toUnsignedInt(value) > 200 ? 1 : 0;
-                    }
-                    all += part.length;
+    /** A page must be mostly but not entirely light. */
+    private static void checkPicture(byte[] png) throws IOException {
+        int rowsAt = new String(png, 0, 64, StandardCharsets.ISO_8859_1).indexOf("IDAT") + 4;
+        long light = 0;
+        long all = 0;
+        try (InputStream rows = new InflaterInputStream(new ByteArrayInputStream(png, rowsAt, png.length))) {
+            for (byte[] part = rows.readNBytes(1 << 16); part.length > 0; part = rows.readNBytes(1 << 16)) {
+                for (byte value : part) {
+                    light += Byte.toUnsignedInt(value) > 200 ? 1 : 0;
                 }
+                all += part.length;
             }
-            assertThat((double) light / all).as("the light share of a page").isBetween(0.7, 0.998);
         }
-        assertThat(Pattern.compile("/MediaBox \\[(.*?)]").matcher(text).results())
-                .isNotEmpty()
-                .allMatch(box -> box.group(1).equals("0 0 595.28 841.89"));
+        assertThat((double) light / all).as("the light share of a page").isBetween(0.7, 0.998);
     }
 }

@@ -6,13 +6,6 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javafx.geometry.Point2D;
-import javafx.geometry.Pos;
-import javafx.geometry.Rectangle2D;
-import javafx.scene.Group;
-import javafx.scene.layout.Pane;
-import javafx.scene.shape.Circle;
-import javafx.scene.shape.Polygon;
-import javafx.scene.shape.SVGPath;
 import org.gavel.desktop.shell.snapshot.Handout.Row;
 import org.gavel.desktop.ui.Glyphs;
 import org.gavel.protocol.explain.ElectionMessage;
@@ -24,7 +17,7 @@ import org.gavel.protocol.identity.Uid;
  * One band of a handout's space-time diagram. Each column is a step of cause and effect, and a message takes one. A
  * long election continues in further bands.
  */
-final class HandoutDiagram extends Pane {
+final class HandoutDiagram {
     private static final int LANES_MAX = 13;
     private static final int COLUMNS_MAX = 12;
     private static final int BANDS_MAX = 5;
@@ -35,7 +28,8 @@ final class HandoutDiagram extends Pane {
     private static final double SUSPICION_WIDTH = 96;
     private static final double PHASE_HEIGHT = 38;
     private static final double FIRST_LANE_Y = 68;
-    private static final double WORDS_WIDTH = 92;
+    private static final double WIDTH = 710;
+    private static final String DIAMOND = "M -6 0 L 0 -6 L 6 0 L 0 6 Z";
 
     /** The columns of one band, and the column in which the winner's token returns. */
     private record Columns(int first, int last, int nomination) {}
@@ -43,23 +37,21 @@ final class HandoutDiagram extends Pane {
     private final Handout handout;
     private final List<Uid> lanes;
     private final Columns columns;
-    private final double width;
+    private final Svg svg;
     private final double laneHeight;
     private final double left;
     private final List<Point2D> numbered = new ArrayList<>();
 
-    private HandoutDiagram(Handout handout, List<Uid> lanes, Columns columns, double width) {
+    private HandoutDiagram(Handout handout, List<Uid> lanes, Columns columns, boolean isBlank) {
         this.handout = handout;
         this.lanes = lanes;
         this.columns = columns;
-        this.width = width;
         laneHeight = lanes.size() <= 6 ? 58 : 40;
         left = NAMES_WIDTH + (columns.first() == 0 && handout.account().hasSuspicionPhase() ? SUSPICION_WIDTH : 0);
-        setMinSize(width, lanes.isEmpty() ? PHASE_HEIGHT : FIRST_LANE_Y + (lanes.size() - 1) * laneHeight + 24);
-        setPrefSize(width, getMinHeight());
+        svg = new Svg(WIDTH, lanes.isEmpty() ? PHASE_HEIGHT : FIRST_LANE_Y + (lanes.size() - 1) * laneHeight + 24);
         addPhases();
         lanes.forEach(this::addLane);
-        if (!lanes.isEmpty()) {
+        if (!lanes.isEmpty() && !isBlank) {
             if (columns.first() <= columns.nomination() && columns.nomination() < columns.last()) {
                 addRecovery();
             }
@@ -72,14 +64,19 @@ final class HandoutDiagram extends Pane {
         }
     }
 
-    /** Returns the bands. If they would not be readable, there is only one, with the phases and no lanes. */
-    static List<HandoutDiagram> of(Handout handout, double width) {
+    /**
+     * Returns the bands. If they would not be readable, there is only one, with the phases and no lanes.
+     *
+     * @param seats the order of the lanes
+     * @param isBlank whether the arrows are left for a student to draw
+     */
+    static List<HandoutDiagram> of(Handout handout, List<Handout.Seat> seats, boolean isBlank) {
         List<ElectionMessage> traced = handout.account().lcr().all().stream()
                 .filter(message -> !message.isMissing())
                 .toList();
         List<Uid> lanes = Stream.of(
-                        Stream.of(handout.account().leader()),
-                        handout.seats().stream().map(Handout.Seat::uid),
+                        Stream.of(handout.account().leader()).filter(winner -> !isBlank),
+                        seats.stream().map(Handout.Seat::uid),
                         traced.stream().flatMap(message -> Stream.of(message.from(), message.to())),
                         handout.promisers().stream())
                 .flatMap(nodes -> nodes)
@@ -97,9 +94,9 @@ final class HandoutDiagram extends Pane {
             divide(nomination, last, nomination, bands);
         }
         return traced.isEmpty() || lanes.size() > LANES_MAX || bands.size() > BANDS_MAX
-                ? List.of(new HandoutDiagram(handout, List.of(), new Columns(0, 2, 1), width))
+                ? List.of(new HandoutDiagram(handout, List.of(), new Columns(0, 2, 1), isBlank))
                 : bands.stream()
-                        .map(band -> new HandoutDiagram(handout, lanes, band, width))
+                        .map(band -> new HandoutDiagram(handout, lanes, band, isBlank))
                         .toList();
     }
 
@@ -116,12 +113,16 @@ final class HandoutDiagram extends Pane {
         }
     }
 
+    String svg() {
+        return svg.end();
+    }
+
     boolean hasLanes() {
         return !lanes.isEmpty();
     }
 
     private double x(double column) {
-        return left + 8 + (width - left - 18) * (column - columns.first()) / (columns.last() - columns.first());
+        return left + 8 + (WIDTH - left - 18) * (column - columns.first()) / (columns.last() - columns.first());
     }
 
     private Point2D at(double column, Uid node) {
@@ -132,7 +133,7 @@ final class HandoutDiagram extends Pane {
         FailoverTime time = handout.account().time();
         double border = columns.nomination() <= columns.first()
                 ? left
-                : columns.nomination() >= columns.last() ? width : x(columns.nomination());
+                : columns.nomination() >= columns.last() ? WIDTH : x(columns.nomination());
         addPhase(
                 lanes.isEmpty() && left > NAMES_WIDTH ? 0 : NAMES_WIDTH,
                 left,
@@ -140,39 +141,28 @@ final class HandoutDiagram extends Pane {
                 time.suspicion(),
                 "suspicion");
         addPhase(left, border, "Election", time.election(), "tokens");
-        addPhase(border, width, "Promises and log", time.recovery(), "recovery");
+        addPhase(border, WIDTH, "Promises and log", time.recovery(), "recovery");
     }
 
     private void addPhase(double fromX, double toX, String name, String time, String style) {
         if (toX > fromX) {
-            getChildren()
-                    .add(HandoutShapes.styled(
-                            HandoutShapes.words(
-                                    new Rectangle2D(fromX, 0, toX - fromX - 2, PHASE_HEIGHT),
-                                    Pos.CENTER_LEFT,
-                                    name,
-                                    time),
-                            "phase",
-                            style));
+            svg.box(fromX, toX - fromX - 2, PHASE_HEIGHT, style);
+            svg.words(new Point2D(fromX + 8, PHASE_HEIGHT / 2), "start", toX - fromX - 10, name, time);
         }
     }
 
     private void addLane(Uid node) {
         double y = at(0, node).getY();
         boolean isSkipped = handout.seats().stream().anyMatch(seat -> seat.uid().equals(node) && seat.isSkipped());
-        getChildren()
-                .add(HandoutShapes.words(
-                        new Rectangle2D(0, y - 15, NAMES_WIDTH - 4, 30),
-                        Pos.CENTER_LEFT,
-                        handout.name(node),
-                        node.shortForm() + (isSkipped ? ", skipped" : "")));
-        getChildren()
-                .add(HandoutShapes.line(
-                        new Point2D(NAMES_WIDTH, y), new Point2D(width, y), "lane", isSkipped ? "skipped" : "member"));
+        svg.words(
+                new Point2D(0, y),
+                "start",
+                NAMES_WIDTH - 4,
+                handout.name(node),
+                node.shortForm() + (isSkipped ? ", skipped" : ""));
+        svg.line(new Point2D(NAMES_WIDTH, y), new Point2D(WIDTH, y), isSkipped ? "lane skipped" : "lane");
         if (left > NAMES_WIDTH && handout.hasSuspected(node)) {
-            getChildren()
-                    .add(HandoutShapes.centred(
-                            HandoutShapes.disc("?", 8, "doubt"), new Point2D(NAMES_WIDTH + SUSPICION_WIDTH / 2, y)));
+            svg.disc("?", new Point2D(NAMES_WIDTH + SUSPICION_WIDTH / 2, y), 8, "doubt");
         }
     }
 
@@ -180,24 +170,23 @@ final class HandoutDiagram extends Pane {
         Uid winner = handout.account().leader();
         int start = columns.nomination();
         for (Uid voter : handout.promisers()) {
-            getChildren().add(HandoutShapes.arrow(at(start + 0.4, winner), at(start + 1.4, voter), "request"));
-            getChildren().add(HandoutShapes.arrow(at(start + 1.6, voter), at(start + 2.6, winner), "promise"));
+            addArrow(at(start + 0.4, winner), at(start + 1.4, voter), "request");
+            addArrow(at(start + 1.6, voter), at(start + 2.6, winner), "promise");
         }
         if (!handout.promisers().isEmpty()) {
             addWord(start + 0.7, "Prepare");
             addWord(start + 2.3, "Promise");
         }
         addWord(start + 3.5, "serves");
-        getChildren().add(HandoutShapes.line(at(start + 3.2, winner), new Point2D(width, FIRST_LANE_Y), "serves"));
+        svg.line(at(start + 3.2, winner), new Point2D(WIDTH, FIRST_LANE_Y), "serves");
+    }
+
+    private void addArrow(Point2D from, Point2D to, String style) {
+        svg.arrow(from, from.midpoint(to), to, style);
     }
 
     private void addWord(double column, String word) {
-        getChildren()
-                .add(HandoutShapes.words(
-                        new Rectangle2D(x(column) - WORDS_WIDTH / 2, FIRST_LANE_Y - 24, WORDS_WIDTH, 16),
-                        Pos.CENTER,
-                        "",
-                        word));
+        svg.words(new Point2D(x(column), FIRST_LANE_Y - 16), "middle", WIDTH, "", word);
     }
 
     private Point2D start(ElectionMessage message) {
@@ -214,42 +203,19 @@ final class HandoutDiagram extends Pane {
         Point2D to = end(message);
         String style = message.kind() == Kind.TOKEN ? "token" : "announcement";
         double beyond = Math.signum(to.getY() - from.getY());
-        getChildren().add(HandoutShapes.styled(new Circle(from.getX(), from.getY(), 2.5), "origin"));
+        svg.disc("", from, 2.5, "origin");
         if (message.receipt() == null) {
             Point2D gone = to.add(from.subtract(to).normalize().multiply(9));
-            getChildren()
-                    .addAll(
-                            HandoutShapes.styled(
-                                    new Group(HandoutShapes.line(from, gone, "shaft")), "handout-arrow", style),
-                            sign(Glyphs.CROSS, gone, 0.5));
+            addArrow(from, gone, style + " lost");
+            svg.sign(Glyphs.CROSS, gone, 0.5, "fate");
             return;
         }
-        getChildren().add(HandoutShapes.arrow(from, to, style));
+        addArrow(from, to, style);
         if (message.fate() == ElectionMessage.Fate.DISCARDED) {
-            getChildren().add(sign(Glyphs.BARRED, to.add(-3, 10 * beyond), 0.9));
+            svg.sign(Glyphs.BARRED, to.add(-3, 10 * beyond), 0.9, "fate");
         } else if (message.fate() == ElectionMessage.Fate.RETURNED && message.kind() == Kind.TOKEN) {
-            getChildren()
-                    .add(HandoutShapes.styled(
-                            new Polygon(
-                                    to.getX() - 6,
-                                    to.getY(),
-                                    to.getX(),
-                                    to.getY() - 6,
-                                    to.getX() + 6,
-                                    to.getY(),
-                                    to.getX(),
-                                    to.getY() + 6),
-                            "origin"));
+            svg.sign(DIAMOND, to, 1, "nomination");
         }
-    }
-
-    private static SVGPath sign(String outline, Point2D place, double scale) {
-        SVGPath sign = Glyphs.shape(outline, "fate");
-        sign.setTranslateX(place.getX());
-        sign.setTranslateY(place.getY());
-        sign.setScaleX(scale);
-        sign.setScaleY(scale);
-        return sign;
     }
 
     /** Puts the number on its arrow, between two lanes, and as far as needed from the other numbers. */
@@ -265,10 +231,14 @@ final class HandoutDiagram extends Pane {
                 .max(Comparator.comparingDouble(this::clearance))
                 .orElse(from);
         numbered.add(place);
-        getChildren().add(HandoutShapes.centred(HandoutShapes.number(row), place));
+        svg.disc(
+                String.valueOf(row.number()),
+                place,
+                Svg.NUMBER_RADIUS,
+                "number" + (row.isWinners() ? " filled" : "") + (row.number() > 99 ? " long" : ""));
     }
 
     private double clearance(Point2D place) {
-        return numbered.stream().mapToDouble(place::distance).reduce(2.4 * HandoutShapes.NUMBER_RADIUS, Math::min);
+        return numbered.stream().mapToDouble(place::distance).reduce(2.4 * Svg.NUMBER_RADIUS, Math::min);
     }
 }

@@ -2,17 +2,14 @@ package org.gavel.desktop.shell.snapshot;
 
 import java.util.List;
 import javafx.geometry.Point2D;
-import javafx.geometry.Pos;
-import javafx.geometry.Rectangle2D;
-import javafx.scene.Group;
-import javafx.scene.layout.Pane;
-import javafx.scene.shape.QuadCurve;
 import org.gavel.desktop.shell.snapshot.Handout.Seat;
+import org.gavel.protocol.identity.Uid;
 
-/** Draws a group's ring clockwise from its winner at the top. A large ring is tall, so that each name has a line. */
-final class HandoutRing extends Pane {
-    static final double WIDTH = 330;
-
+/**
+ * Draws a group's ring clockwise from its first seat at the top. A large ring is tall, so that each name has a line.
+ */
+final class HandoutRing {
+    private static final double WIDTH = 330;
     private static final int FEW = 6;
     private static final int MANY = 44;
     private static final double LABEL_HEIGHT = 30;
@@ -22,20 +19,28 @@ final class HandoutRing extends Pane {
     private final double radius;
     private final double halfWidth;
     private final double halfHeight;
+    private final double height;
+    private final Svg svg;
 
-    HandoutRing(List<Seat> seats) {
+    private HandoutRing(List<Seat> seats) {
         this.seats = seats;
         radius = seats.size() <= FEW ? 22 : seats.size() <= MANY ? 15 : 5;
         halfWidth = seats.size() <= FEW ? 52 : 38;
         halfHeight = seats.size() <= FEW
                 ? Math.max(60, 18.0 * seats.size())
                 : seats.size() * (seats.size() <= MANY ? 10.5 : 4.5);
-        setMinSize(WIDTH, 2 * (halfHeight + radius + LABEL_HEIGHT + GAP));
-        setPrefSize(WIDTH, getMinHeight());
+        height = 2 * (halfHeight + radius + LABEL_HEIGHT + GAP);
+        svg = new Svg(WIDTH, height);
+    }
+
+    /** @param winner the node to highlight, or {@link Uid#NOBODY} */
+    static String of(List<Seat> seats, Uid winner) {
+        HandoutRing ring = new HandoutRing(seats);
         for (int seat = 0; seat < seats.size(); seat++) {
-            addArrows(seat);
-            addSeat(seat);
+            ring.addArrows(seat);
+            ring.addSeat(seat, winner);
         }
+        return ring.svg.end();
     }
 
     /** The seats are evenly spaced from top to bottom, down the right side and up the left. */
@@ -43,7 +48,7 @@ final class HandoutRing extends Pane {
         double down = 2.0 * Math.min(seat, seats.size() - seat) / seats.size();
         double y = 2 * down - 1;
         double x = Math.pow(1 - y * y, 0.25) * (2 * seat < seats.size() ? 1 : -1);
-        return new Point2D(WIDTH / 2 + halfWidth * x, getMinHeight() / 2 + halfHeight * y);
+        return new Point2D(WIDTH / 2 + halfWidth * x, height / 2 + halfHeight * y);
     }
 
     private void addArrows(int seat) {
@@ -73,45 +78,30 @@ final class HandoutRing extends Pane {
         Point2D pull = from.midpoint(to).add(new Point2D(-along.getY(), along.getX()).multiply(bend));
         Point2D start = from.add(pull.subtract(from).normalize().multiply(radius + 1));
         Point2D tip = to.add(pull.subtract(to).normalize().multiply(radius + 1));
-        QuadCurve shaft = new QuadCurve(start.getX(), start.getY(), pull.getX(), pull.getY(), tip.getX(), tip.getY());
-        getChildren()
-                .add(HandoutShapes.styled(
-                        new Group(HandoutShapes.styled(shaft, "shaft"), HandoutShapes.head(pull, tip)),
-                        "handout-arrow",
-                        style));
+        svg.arrow(start, pull, tip, style);
     }
 
-    private void addSeat(int index) {
+    private void addSeat(int index, Uid winner) {
         Seat seat = seats.get(index);
         Point2D place = place(index);
         boolean holdsId = seats.size() <= MANY;
         String id = seat.uid().shortForm();
-        getChildren()
-                .add(HandoutShapes.centred(
-                        HandoutShapes.disc(
-                                holdsId ? id : "",
-                                radius,
-                                "seat",
-                                seat.isSkipped() ? "skipped" : index == 0 ? "winner" : "member",
-                                seats.size() <= FEW ? "large" : "small"),
-                        place));
-        double top = place.getY() - LABEL_HEIGHT;
+        String part = seat.isSkipped() ? "skipped" : seat.uid().equals(winner) ? "winner" : "member";
+        svg.disc(holdsId ? id : "", place, radius, "seat " + part + (seats.size() <= FEW ? " large" : " small"));
+        String name = holdsId ? seat.name() : id + (seat.isSkipped() ? " (skipped) " : " ") + seat.name();
+        String note = holdsId ? seat.note() : "";
         double edge = radius + GAP;
-        Pos side = index == 0 || 2 * index == seats.size()
-                ? Pos.CENTER
-                : 2 * index < seats.size() ? Pos.CENTER_LEFT : Pos.CENTER_RIGHT;
-        Rectangle2D area =
-                switch (side) {
-                    case CENTER_LEFT ->
-                        new Rectangle2D(place.getX() + edge, top, WIDTH - place.getX() - edge, 2 * LABEL_HEIGHT);
-                    case CENTER_RIGHT -> new Rectangle2D(0, top, place.getX() - edge, 2 * LABEL_HEIGHT);
-                    default -> new Rectangle2D(0, index == 0 ? 0 : getMinHeight() - LABEL_HEIGHT, WIDTH, LABEL_HEIGHT);
-                };
-        getChildren()
-                .add(
-                        holdsId
-                                ? HandoutShapes.words(area, side, seat.name(), seat.note())
-                                : HandoutShapes.words(
-                                        area, side, id + (seat.isSkipped() ? " (skipped) " : " ") + seat.name(), ""));
+        if (index == 0 || 2 * index == seats.size()) {
+            svg.words(
+                    new Point2D(WIDTH / 2, index == 0 ? LABEL_HEIGHT / 2 : height - LABEL_HEIGHT / 2),
+                    "middle",
+                    WIDTH,
+                    name,
+                    note);
+        } else if (2 * index < seats.size()) {
+            svg.words(place.add(edge, 0), "start", WIDTH - place.getX() - edge, name, note);
+        } else {
+            svg.words(place.subtract(edge, 0), "end", place.getX() - edge, name, note);
+        }
     }
 }

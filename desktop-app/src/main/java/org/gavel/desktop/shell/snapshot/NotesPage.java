@@ -3,12 +3,10 @@ package org.gavel.desktop.shell.snapshot;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javafx.geometry.Rectangle2D;
-import javafx.scene.Node;
 import javafx.scene.SnapshotParameters;
 import javafx.scene.image.Image;
 import javafx.scene.layout.VBox;
@@ -25,8 +23,7 @@ import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.protocol.text.PlainText;
 
 /**
- * A page for a student's notes: the {@link Handout} on the last election, its diagram from the Timeline, or the ring.
- * It is as wide as an A4 sheet, and is broken into sheets between its parts.
+ * A picture for a student's notes, as wide as an A4 sheet: the Timeline's diagram of the last election, or the ring.
  */
 public final class NotesPage extends VBox {
     /** The width of an A4 sheet at 96 dots per inch. */
@@ -45,9 +42,6 @@ public final class NotesPage extends VBox {
     private static final DateTimeFormatter WHEN =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss").withZone(ZoneId.systemDefault());
 
-    /** A part of the page from top to bottom, in layout pixels. */
-    public record Band(int top, int bottom) {}
-
     /**
      * What the app knew when the export began.
      *
@@ -60,8 +54,17 @@ public final class NotesPage extends VBox {
             return view.elections().latest().filter(any -> part != NotesPart.RING);
         }
 
-        /** Returns the name of the group that held the election. */
-        String group(Election election) {
+        /** Returns the line that says where and when this happened. */
+        public String about() {
+            String election = election()
+                    .map(one -> group(one) + " · epoch " + one.account().epoch() + " · ")
+                    .orElse("");
+            return "Cluster " + cluster + " · " + election
+                    + WHEN.format(
+                            Instant.ofEpochMilli(election().map(Election::atMs).orElse(view.nowMs())));
+        }
+
+        private String group(Election election) {
             return election.account().isOfRing()
                     ? "the manager"
                     : Stream.ofNullable(view.market().status())
@@ -85,21 +88,12 @@ public final class NotesPage extends VBox {
         this.diagram = diagram;
         getStyleClass().addAll("gavel", "notes-page");
         setPrefWidth(WIDTH);
-        long atMs = content.election().map(Election::atMs).orElse(content.view().nowMs());
-        String about = content.election()
-                .map(election -> content.group(election) + " · epoch "
-                        + election.account().epoch() + " · ")
-                .orElse("");
-        add("Cluster " + content.cluster() + " · " + about + WHEN.format(Instant.ofEpochMilli(atMs)), "subtle");
+        add(content.about(), "subtle");
         if (content.part() == NotesPart.RING) {
             addRing();
-        } else if (content.part() == NotesPart.DIAGRAM) {
+        } else {
             add(content.election().orElseThrow().sentence(), "title");
             addDiagram(diagram.orElseThrow());
-        } else {
-            getStyleClass().add("handout");
-            getStylesheets().add(HandoutParts.STYLE_SHEET);
-            getChildren().addAll(HandoutParts.of(new Handout(content.election().orElseThrow()), WIDTH - 2 * MARGIN));
         }
     }
 
@@ -128,13 +122,8 @@ public final class NotesPage extends VBox {
                 "subtle");
     }
 
-    /**
-     * Lays out the page, whose style sheets must already be applied.
-     *
-     * @param onSheets whether it is broken into A4 sheets, or stays one picture with margins
-     * @return the part of the page that is on each sheet
-     */
-    public List<Band> layOut(boolean onSheets) {
+    /** Lays out the page, whose style sheets must already be applied, and returns its height. */
+    public int layOut() {
         resize(WIDTH, prefHeight(WIDTH));
         layout();
         // After the first layout the figures know their sizes, so the ring is placed again.
@@ -145,32 +134,16 @@ public final class NotesPage extends VBox {
         layout();
         // A large ring caches its bitmap for the animation, which at print resolution would fill the heap.
         ring.getChildrenUnmodifiable().forEach(layer -> layer.setCache(false));
-        if (!onSheets) {
-            return List.of(new Band(0, (int) getHeight()));
-        }
-        List<Band> sheets = new ArrayList<>();
-        int top = MARGIN;
-        int bottom = MARGIN;
-        for (Node part : getChildren()) {
-            int end = (int) Math.ceil(part.getLayoutY() + part.getLayoutBounds().getHeight());
-            if (end - top > HEIGHT_ON_SHEET) {
-                sheets.add(new Band(top, bottom));
-                top = (int) part.getLayoutY();
-            }
-            bottom = end;
-        }
-        sheets.add(new Band(top, bottom));
-        return sheets;
+        return (int) getHeight();
     }
 
-    /** Renders a band. A low one takes little time and memory. */
-    public Image draw(Band band) {
-        int height = band.bottom() - band.top();
-        diagram.ifPresent(printed -> printed.paintOnly(band.top(), height));
+    /** Renders a band of the page. A low one takes little time and memory. */
+    public Image draw(int top, int height) {
+        diagram.ifPresent(printed -> printed.paintOnly(top, height));
         layout();
         SnapshotParameters strip = new SnapshotParameters();
         strip.setTransform(Transform.scale(SCALE, SCALE));
-        strip.setViewport(new Rectangle2D(0, band.top() * SCALE, WIDTH * SCALE, height * SCALE));
+        strip.setViewport(new Rectangle2D(0, top * SCALE, WIDTH * SCALE, height * SCALE));
         return snapshot(strip, null);
     }
 }

@@ -96,7 +96,7 @@ class NotesPageTest {
                         new ManualClock());
                 new Scene(page).getStylesheets().setAll(window.window().scene().getStylesheets());
                 page.applyCss();
-                page.draw(page.layOut(false).get(0));
+                page.draw(0, page.layOut());
                 return words(page);
             });
             assertThat(printed).contains(former.name());

@@ -1,5 +1,6 @@
 package org.gavel.node.catalogue.results;
 
+import java.util.Locale;
 import org.gavel.node.client.web.QrCode;
 import org.gavel.node.text.Markup;
 import org.gavel.node.text.language.GuestLanguage;
@@ -8,7 +9,7 @@ import org.gavel.node.text.language.GuestLanguage;
  * The frame of every printable document. It needs no other file, and its content fits an area of 186 by 252 mm, which
  * both A4 and Letter paper offer.
  */
-final class PrintedPage {
+public final class PrintedPage {
     private static final String START = "<!doctype html>\n<html lang=\"%s\"><head><meta charset=\"utf-8\">";
     private static final String MARK = "<meta name=\"generator\" content=\"Gavel\">";
     /** Bills of earlier versions have no mark, but this title and style. */
@@ -41,6 +42,11 @@ final class PrintedPage {
     static String html(GuestLanguage words, String title, String style, String body) {
         return START.replace("%s", words.code()) + MARK + "<title>" + Markup.escaped(title) + "</title>\n<style>\n"
                 + STYLE + style + "</style></head><body>\n" + body + "</body></html>\n";
+    }
+
+    /** Returns a document that is not for guests, and so is not translated. */
+    public static String inEnglish(String title, String style, String body) {
+        return html(GuestLanguage.of(Locale.ENGLISH), title, style, body);
     }
 
     /** Returns an element that holds plain text in any writing direction, or nothing if the text is empty. */
