@@ -62,7 +62,7 @@ class DesktopArchitectureTest {
         Map.entry("catalogue.lots..", List.of("screens.sale..", "screens.checkout")),
         Map.entry("catalogue.merge", List.of("screens.sale..")),
         Map.entry("catalogue.pictures", List.of("screens.sale..", "screens.bidform", "screens.overview")),
-        Map.entry("catalogue.results", List.of("screens.ledger")),
+        Map.entry("catalogue.results", List.of("screens.ledger", "shell.snapshot")),
         Map.entry("runtime.launcher", List.of("", "feed", "launch", "shell", "screens.cluster")),
         Map.entry("runtime.supervisor", List.of("feed", "shell", "screens.cluster")),
         Map.entry("text.language", List.of("screens.sale..", "screens.ledger")),
