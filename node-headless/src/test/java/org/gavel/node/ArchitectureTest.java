@@ -130,7 +130,7 @@ class ArchitectureTest {
     void shouldParseANoticeOnlyForOldRecordings() throws IOException {
         for (String test : List.of("startsWith", "contains", "endsWith", "matches")) {
             for (String parsing : List.of("notice()." + test, test + "(\"paused", test + "(\"read-only")) {
-                assertThat(sourcesWith(parsing)).as(parsing).isSubsetOf("StatusReports.java");
+                assertThat(sourcesWith(parsing)).as(parsing).isSubsetOf("EarlierEvents.java");
             }
         }
     }

@@ -26,8 +26,8 @@ final class QuorumBanners {
                         String sentence = AccountWords.troubleAndAdvice(account);
                         banners.add(
                                 account.isOfRing()
-                                        ? new Banner(Banner.Kind.NO_QUORUM, sentence, details)
-                                        : Banner.of(Banner.Kind.NO_AUCTION_QUORUM, sentence));
+                                        ? new Banner(Banner.Kind.NO_QUORUM, sentence, details, account.group())
+                                        : new Banner(Banner.Kind.NO_AUCTION_QUORUM, sentence, "", account.group()));
                     }
                 });
         return banners;

@@ -135,14 +135,15 @@ class LeavingTest {
                 3,
                 "you",
                 "130.00",
-                "1:10",
+                70_000,
+                false,
                 "leading",
                 true,
                 false,
                 false,
                 MoneyFormat.PLAIN);
         BoardLine cake = new BoardLine(
-                "cake-1", "Cake", "20.00", 1, "tove", "", "over", "", false, true, false, MoneyFormat.PLAIN);
+                "cake-1", "Cake", "20.00", 1, "tove", "", -1, false, "", false, true, false, MoneyFormat.PLAIN);
         assertThat(consequences(3, 3, FeedMode.LIVE, cake, lamp))
                 .startsWith("All its 3 nodes run in this app")
                 .contains("amp, unfinished at 125.00 (you: leading)\n")
@@ -162,7 +163,19 @@ class LeavingTest {
     @Test
     void shouldNotSayThatAStoppedClusterKeepsRunning() {
         BoardLine lamp = new BoardLine(
-                "lamp-1", "Lamp", "125.00", 3, "you", "", "1:10", "leading", true, false, false, MoneyFormat.PLAIN);
+                "lamp-1",
+                "Lamp",
+                "125.00",
+                3,
+                "you",
+                "",
+                70_000,
+                false,
+                "leading",
+                true,
+                false,
+                false,
+                MoneyFormat.PLAIN);
         FakeFeed stopped = FakeFeed.ringOf(3);
         stopped.mode(FeedMode.LIVE);
         stopped.take().nodes().forEach(node -> stopped.lose(node.status(), DownCause.SHUT_DOWN));

@@ -6,8 +6,9 @@ package org.gavel.desktop.model.banner;
  * @param kind what the line is about, which decides its look
  * @param sentence the text for bidders and sellers
  * @param details the same in the protocol's terms; empty if there is nothing to add
+ * @param group the group whose account shows that it lacks a quorum, or 0
  */
-public record Banner(Kind kind, String sentence, String details) {
+public record Banner(Kind kind, String sentence, String details, long group) {
     /** What a banner is about. */
     public enum Kind {
         /** Something that is worth knowing. */
@@ -22,6 +23,10 @@ public record Banner(Kind kind, String sentence, String details) {
         SPLIT,
         /** The user cut the power, and can restore it. */
         POWER_OFF
+    }
+
+    public Banner(Kind kind, String sentence, String details) {
+        this(kind, sentence, details, 0);
     }
 
     public static Banner of(Kind kind, String sentence) {

@@ -21,10 +21,11 @@ import org.gavel.node.text.Durations;
  * @param belowReserve there are bids, and it would not be sold for the highest
  * @param mine         what the person has to do with it
  * @param result       when it is over: 'sold to zed for 70.00'; else empty
+ * @param sold         whether it is a single auction that has ended with a sale
  * @param sale         whether it is a sale of many lots
  */
 public record AuctionRow(String auctionId, String title, State state, long priceCents, String leader, long bids, long minimumCents, long leftMs,
-                         boolean paused, boolean outOfReach, boolean belowReserve, Mine mine, String result, MoneyFormat money, boolean sale) {
+                         boolean paused, boolean outOfReach, boolean belowReserve, Mine mine, String result, boolean sold, MoneyFormat money, boolean sale) {
     /** The state that the board shows. */
     public enum State {
         PENDING, ELECTING, PREPARED, RUNNING, BREAK, PAUSED, NO_QUORUM, UNKNOWN, CLOSED, FINISHED;

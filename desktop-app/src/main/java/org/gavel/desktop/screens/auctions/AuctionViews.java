@@ -105,7 +105,7 @@ final class AuctionViews {
     }
 
     private static Badge badge(AuctionRow row) {
-        Badge ofEnd = row.result().startsWith("sold") ? Badge.SOLD : Badge.NOT_SOLD;
+        Badge ofEnd = row.sold() ? Badge.SOLD : Badge.NOT_SOLD;
         return row.mine().badgeOr(row.isOver() && !row.sale() ? ofEnd : Badge.NONE);
     }
 
@@ -157,7 +157,8 @@ final class AuctionViews {
                 row.priceCents() < 0 ? -1 : row.bids(),
                 row.leader(),
                 row.isOver() ? "" : row.money().format(row.minimumCents()),
-                row.remaining(),
+                row.isOver() || row.outOfReach() ? -1 : Math.floorDiv(row.leftMs(), 1_000) * 1_000,
+                row.outOfReach(),
                 row.mine().label(),
                 !row.isOver() && row.mine().isBidding(),
                 row.isOver(),

@@ -73,6 +73,7 @@ final class BoardRows {
                 !over && belowReserve,
                 single.isKnown() ? mine(info, single, newer, over) : Mine.NOTHING,
                 over ? result(info, single, leader, money) : "",
+                over && isSold(info, progress),
                 money,
                 false);
     }
@@ -131,6 +132,7 @@ final class BoardRows {
                 false,
                 mine,
                 !over ? "" : !sale.isKnown() ? "ended" : sale.totals().soldSummary(),
+                false,
                 !sale.isKnown() ? MoneyFormat.PLAIN : sale.money(),
                 true);
     }
@@ -168,6 +170,14 @@ final class BoardRows {
     private static boolean isCancelled(AuctionInfo info, AuctionProgress progress) {
         return info.status() == AuctionStatus.CANCELLED
                 || progress.closing() != null && progress.closing().kind() == EntryKind.CANCELLED;
+    }
+
+    private static boolean isSold(AuctionInfo info, AuctionProgress progress) {
+        String leader = info.bidding().leader();
+        return !isCancelled(info, progress)
+                && (progress.closing() == null
+                        ? leader != null && !leader.isEmpty()
+                        : progress.closing().sold());
     }
 
     /** @param newer whether the lot has every known bid; if it lacks one, the high bidder is unknown */
@@ -215,7 +225,7 @@ final class BoardRows {
             return withReason("cancelled", closing);
         }
         if (closing == null) {
-            return info.bidding().leader() == null || info.bidding().leader().isEmpty()
+            return !isSold(info, single.progress())
                     ? "not sold"
                     : "sold to " + leader + " for "
                             + money.format(info.bidding().priceCents());
@@ -230,6 +240,6 @@ final class BoardRows {
 
     private static String withReason(String what, ReportedOutcome closing) {
         String reason = closing == null || closing.reason() == null ? "" : closing.reason();
-        return reason.isEmpty() || reason.startsWith(what) ? reason.isEmpty() ? what : reason : what + ": " + reason;
+        return reason.isEmpty() ? what : what + ": " + reason;
     }
 }

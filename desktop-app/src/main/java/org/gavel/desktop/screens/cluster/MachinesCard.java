@@ -26,11 +26,10 @@ import org.gavel.protocol.identity.Uid;
 /** Lists the machines with their nodes. It is hidden while there is only one machine. */
 final class MachinesCard extends VBox {
     private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent");
-    private static final String RESPONDING = "Responding";
 
     private record Guest(String name, Kind kind, boolean elsewhere) {}
 
-    private record Row(String tag, String address, String state, List<Guest> nodes) {}
+    private record Row(String tag, String address, Optional<String> trouble, List<Guest> nodes) {}
 
     private final VBox rows = new VBox();
     private List<Row> shown = List.of();
@@ -66,7 +65,7 @@ final class MachinesCard extends VBox {
                 .map(machine -> row(
                         machine,
                         focus,
-                        state(
+                        trouble(
                                 machine,
                                 presented,
                                 cutOff,
@@ -84,11 +83,11 @@ final class MachinesCard extends VBox {
         shown = now;
     }
 
-    private static Row row(MachineView machine, Focus focus, String state) {
+    private static Row row(MachineView machine, Focus focus, Optional<String> trouble) {
         return new Row(
                 machine.tag(),
                 machine.address(),
-                state,
+                trouble,
                 machine.nodes().stream()
                         .map(node -> new Guest(
                                 node.name(),
@@ -107,19 +106,18 @@ final class MachinesCard extends VBox {
                 .orElse("Cut off");
     }
 
-    private static String state(MachineView machine, ClusterView view, List<Uid> cutOff, String plight) {
+    private static Optional<String> trouble(MachineView machine, ClusterView view, List<Uid> cutOff, String plight) {
         long silent = machine.silentNodes(view);
         if (silent == machine.nodes().size()) {
-            return "Not responding";
+            return Optional.of("Not responding");
         }
         long apart = machine.nodes().stream()
                 .filter(node -> node.health().isLiving() && cutOff.contains(node.uid()))
                 .count();
         if (apart > 0) {
-            return apart == machine.nodes().size() ? plight : plight + ": " + apart;
+            return Optional.of(apart == machine.nodes().size() ? plight : plight + ": " + apart);
         }
-
-        return silent == 0 ? RESPONDING : silent + " silent";
+        return silent == 0 ? Optional.empty() : Optional.of(silent + " silent");
     }
 
     private static Node draw(Row row) {
@@ -136,9 +134,10 @@ final class MachinesCard extends VBox {
             nodes.getChildren().add(mark);
         }
         HBox.setHgrow(nodes, Priority.ALWAYS);
-        HBox box = new HBox(tag, nodes, Labels.untruncated(row.state(), "caption", "machine-state"));
+        HBox box = new HBox(
+                tag, nodes, Labels.untruncated(row.trouble().orElse("Responding"), "caption", "machine-state"));
         box.getStyleClass().add("machine-row");
-        box.pseudoClassStateChanged(SILENT, !RESPONDING.equals(row.state()));
+        box.pseudoClassStateChanged(SILENT, row.trouble().isPresent());
         return box;
     }
 }

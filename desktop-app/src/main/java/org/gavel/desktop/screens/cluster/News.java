@@ -114,10 +114,13 @@ record News(Urgency urgency, List<String> lines) {
 
     /** Returns the groups whose lack of a quorum is news, the auctions first. */
     static List<GroupAccount> withoutQuorum(ClusterView view) {
-        List<String> announced = view.banners().stream().map(Banner::sentence).toList();
+        List<Long> announced = view.banners().stream()
+                .filter(Banner::isAboutQuorum)
+                .map(Banner::group)
+                .toList();
         return view.accounts()
                 .all()
-                .filter(group -> group.lacksQuorum() && announced.contains(AccountWords.troubleAndAdvice(group)))
+                .filter(group -> group.lacksQuorum() && announced.contains(group.group()))
                 .toList();
     }
 

@@ -13,7 +13,6 @@ import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.TokenView;
-import org.gavel.desktop.model.banner.Banner;
 import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.model.election.ElectionScene;
 import org.gavel.desktop.model.election.ElectionScript;
@@ -121,7 +120,7 @@ final class Projection {
                 view.viewId(),
                 (int) nodes.stream().filter(node -> node.health().isLiving()).count(),
                 view.sides(),
-                view.banners().stream().filter(banner -> !namesWinner(banner)).toList(),
+                view.banners(),
                 tokens,
                 new ElectionsView(
                         elections.all().stream()
@@ -264,7 +263,7 @@ final class Projection {
                 && !node.uid().equals(script.former());
     }
 
-    // ---------------------------------------------------------------- groups, header and banners
+    // ---------------------------------------------------------------- groups and header
 
     private GroupView group(GroupView group, List<NodeView> nodes) {
         boolean concerned = !script.isOfRing()
@@ -313,12 +312,6 @@ final class Projection {
                         .findFirst()
                         .orElse(Uid.NOBODY);
         return view.leaders().replacing(changing, shown);
-    }
-
-    private boolean namesWinner(Banner banner) {
-        return script.isFinished()
-                && !isDecided()
-                && (banner.sentence() + banner.details()).contains(view.nameOf(script.leader()));
     }
 
     // ---------------------------------------------------------------- notes

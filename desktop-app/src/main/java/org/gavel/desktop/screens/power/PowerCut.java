@@ -78,8 +78,9 @@ final class PowerCut {
                 long seen = line(board, info).map(BoardLine::bidCount).orElse(0L);
                 keepLarger(new BidCount(info, Math.max(info.bidding().bids(), seen)));
                 line(board, info)
-                        .filter(line -> line.paused() && line.ends().contains(":"))
-                        .ifPresent(line -> stoppedClocks.put(info.auctionId(), line.ends()));
+                        .filter(BoardLine::paused)
+                        .flatMap(BoardLine::clock)
+                        .ifPresent(left -> stoppedClocks.put(info.auctionId(), left));
             }
         }
     }

@@ -52,7 +52,7 @@ record CentreText(String title, String price, String clock, boolean paused, Stri
         String election = scene.isShown() ? scene.headline() : group.electing() ? "Electing an auctioneer" : "";
         int others = view.groups().size() - 1;
         String more = others == 0 ? "" : "and " + Plurals.count(others, "more auction");
-        String price = line.price().equals("–") ? "" : line.price();
+        String price = line.bidCount() < 0 ? "" : line.price();
         // While a past election is played, the running clock would contradict it.
         String clock = scene.past() || group.electing() && !line.paused() ? "" : clock(line);
         if (scene.isShown() || trouble.isEmpty() && !election.isEmpty()) {
@@ -80,12 +80,11 @@ record CentreText(String title, String price, String clock, boolean paused, Stri
     }
 
     private static String clock(BoardLine line) {
-        if (line.ends().equals("unknown")) {
+        if (line.outOfReach()) {
             return "Time left unknown";
         }
-        if (!line.ends().contains(":")) {
-            return line.paused() ? "Clock paused" : line.over() ? "Ended" : "";
-        }
-        return line.paused() ? "Paused at " + line.ends() : line.ends() + " left";
+        return line.clock()
+                .map(left -> line.paused() ? "Paused at " + left : left + " left")
+                .orElse(line.paused() ? "Clock paused" : line.over() ? "Ended" : "");
     }
 }

@@ -11,6 +11,7 @@ import javafx.scene.input.MouseButton;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Role;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Motion;
 import org.gavel.desktop.ui.RoleMark.Kind;
@@ -147,7 +148,8 @@ public final class NodeFigure extends Group {
             pseudoClassStateChanged(DETECTED, detected);
             restyled = true;
         }
-        pseudoClassStateChanged(DEPOSED, note.isOfDeposedLeader());
+        pseudoClassStateChanged(
+                DEPOSED, note.isOfDeposedLeader() || kind == Kind.AUCTIONEER && node.role() == Role.FORMER);
         pseudoClassStateChanged(NO_QUORUM, NodeNote.lacksQuorum(node, kind));
         String elected = view.elections().scene().auctionId();
         pseudoClassStateChanged(BYSTANDER, !elected.isEmpty() && !elected.equals(node.auctionId()));

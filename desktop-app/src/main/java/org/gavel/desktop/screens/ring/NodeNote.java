@@ -22,16 +22,26 @@ import org.gavel.protocol.text.Plurals;
  * @param state the role or the state, such as "Follower"
  * @param detail what follows where there is room, such as "stores the bids"; may be empty
  */
-record NodeNote(String state, String detail) {
-    private static final String NO_QUORUM = "no quorum";
+record NodeNote(String state, String detail, Warning warning) {
     private static final String DEPOSED = "Believes it leads";
 
+    /** What is wrong with a leader. */
+    enum Warning {
+        NONE,
+        NO_QUORUM,
+        DEPOSED
+    }
+
+    NodeNote(String state, String detail) {
+        this(state, detail, Warning.NONE);
+    }
+
     static NodeNote of(DeposedLeader leader) {
-        return new NodeNote(DEPOSED, "epoch " + leader.log().epoch());
+        return new NodeNote(DEPOSED, "epoch " + leader.log().epoch(), Warning.DEPOSED);
     }
 
     boolean isOfDeposedLeader() {
-        return state.equals(DEPOSED);
+        return warning == Warning.DEPOSED;
     }
 
     static NodeNote missed(int count) {
@@ -48,7 +58,7 @@ record NodeNote(String state, String detail) {
         String state =
                 auction.isEmpty() ? state(node, kind, view) : kind == Kind.AUCTIONEER ? "Runs " + auction : auction;
         if (lacksQuorum(node, kind)) {
-            return new NodeNote(state, NO_QUORUM);
+            return new NodeNote(state, "no quorum", Warning.NO_QUORUM);
         }
         String told = auction.isEmpty() ? view.elections().scene().note(node.uid()) : "";
         // A replayed crash has no episode, because the node has restarted. Injected faults explain neither such
@@ -162,6 +172,6 @@ record NodeNote(String state, String detail) {
 
     /** Returns the part that matters most. */
     String brief() {
-        return NO_QUORUM.equals(detail) ? "No quorum" : state;
+        return warning == Warning.NO_QUORUM ? "No quorum" : state;
     }
 }

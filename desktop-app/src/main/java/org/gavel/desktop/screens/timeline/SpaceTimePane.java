@@ -226,8 +226,8 @@ final class SpaceTimePane extends Pane {
                         covered.size(),
                         Feather.LAYERS,
                         hasWords ? "Show the next" : "",
-                        "Show the next election of the same time: "
-                                + episode.alongside().sentence());
+                        "Show the next election of the same time",
+                        episode.alongside());
                 next.setOnAction(event -> onChosen.accept(episode.alongside()));
                 endX = place(next, endX, left, covered);
             }
@@ -235,7 +235,8 @@ final class SpaceTimePane extends Pane {
                     covered.size(),
                     Feather.ROTATE_CCW,
                     hasWords ? "Replay on the ring" : "",
-                    "Replay on the ring: " + episode.election().sentence());
+                    "Replay on the ring",
+                    episode.election());
             replay.setOnAction(event -> onReplay.accept(episode.election()));
             place(replay, endX, left, covered);
         }
@@ -258,7 +259,7 @@ final class SpaceTimePane extends Pane {
         return place.getMinX();
     }
 
-    private Button button(int index, Feather icon, String text, String sentence) {
+    private Button button(int index, Feather icon, String text, String action, Election election) {
         if (index == buttons.size()) {
             Button added = new Button("", new FontIcon(icon));
             added.getStyleClass().add("replay-election");
@@ -271,8 +272,8 @@ final class SpaceTimePane extends Pane {
         Button button = buttons.get(index);
         ((FontIcon) button.getGraphic()).setIconCode(icon);
         button.setText(text);
-        button.setAccessibleText(sentence);
-        button.getTooltip().setText(sentence.substring(0, sentence.indexOf(':')));
+        button.setAccessibleText(action + ": " + election.sentence());
+        button.getTooltip().setText(action);
         return button;
     }
 

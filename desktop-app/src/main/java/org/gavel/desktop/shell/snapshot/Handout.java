@@ -261,7 +261,9 @@ public record Handout(Election election) {
 
     boolean hasSuspected(Uid node) {
         return election.events().stream()
-                .anyMatch(event -> event.is(TraceKind.SUSPECTED) && event.node().equals(node));
+                        .anyMatch(event ->
+                                event.is(TraceKind.SUSPECTED) && event.node().equals(node))
+                && !account().isVoluntary();
     }
 
     String closingTitle() {

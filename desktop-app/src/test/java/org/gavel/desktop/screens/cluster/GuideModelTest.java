@@ -27,8 +27,8 @@ import org.junit.jupiter.api.Test;
 class GuideModelTest {
     private static final int RING = 6;
     private static final long AUCTION_GROUP = 77;
-    private static final BoardLine LAMP =
-            new BoardLine("lamp-1", "Lamp", "€50", -1, "", "€55", "9:00", "", false, false, false, MoneyFormat.PLAIN);
+    private static final BoardLine LAMP = new BoardLine(
+            "lamp-1", "Lamp", "€50", -1, "", "€55", 540_000, false, "", false, false, false, MoneyFormat.PLAIN);
 
     private final List<TraceEvent> terms = new ArrayList<>();
     private final ClusterModel cluster = new ClusterModel();

@@ -78,7 +78,7 @@ class PowerCutWindowTest {
         long cutMs = TestWindow.call(() -> window.window().view().get().nowMs());
         see("15 s later", view -> view.nowMs() > cutMs + 15_000);
         assertThat(auction().paused()).isTrue();
-        assertThat(auction().ends()).isEqualTo(stopped.ends());
+        assertThat(auction().clock()).isEqualTo(stopped.clock());
         assertThat(figures()).containsSequence("2", "bids before the cut");
         assertThat(robot.lookup("All " + NODES + " nodes stopped at once.").tryQuery())
                 .isPresent();

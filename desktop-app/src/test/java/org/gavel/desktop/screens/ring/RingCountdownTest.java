@@ -47,9 +47,9 @@ class RingCountdownTest {
         Scene scene = new Scene(root, 900, 600);
         root.getStyleClass().add("gavel");
         scene.getStylesheets().setAll(window.window().scene().getStylesheets());
-        ring.show(view, "", boardAt("8:23"));
+        ring.show(view, "", boardAt(503_000));
         scene.snapshot(null);
-        for (String left : List.of("8:22", "8:21", "8:20", "8:19")) {
+        for (long left : List.of(502_000, 501_000, 500_000, 499_000)) {
             ring.show(view, "", boardAt(left));
             root.applyCss();
             root.layout();
@@ -58,8 +58,8 @@ class RingCountdownTest {
         return ((Text) ring.lookup(".auction-clock").lookup(".text")).getText();
     }
 
-    private static List<BoardLine> boardAt(String left) {
-        return List.of(
-                new BoardLine("lamp-3", "Lamp", "55", -1, "", "", left, "", false, false, false, MoneyFormat.PLAIN));
+    private static List<BoardLine> boardAt(long left) {
+        return List.of(new BoardLine(
+                "lamp-3", "Lamp", "55", 0, "", "", left, false, "", false, false, false, MoneyFormat.PLAIN));
     }
 }

@@ -13,8 +13,11 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.RoleMark.Kind;
+import org.gavel.node.tools.recording.TraceFile;
 import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.monitor.RecordingLines;
+import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Test;
 
 class RingWordsTest {
@@ -34,8 +37,8 @@ class RingWordsTest {
     }
 
     private static List<BoardLine> board(boolean paused) {
-        return List.of(
-                new BoardLine("lamp-3", "Lamp", "€55", 4, "", "", "8:44", "", false, false, paused, MoneyFormat.PLAIN));
+        return List.of(new BoardLine(
+                "lamp-3", "Lamp", "€55", 4, "", "", 524_000, false, "", false, false, paused, MoneyFormat.PLAIN));
     }
 
     @Test
@@ -88,10 +91,14 @@ class RingWordsTest {
     }
 
     @Test
-    void shouldSayThatALeaderHasNoQuorum() {
+    void shouldSayThatALeaderInAnOldRecordingHasNoQuorum() throws MalformedException {
         NodeStatus.LogStatus log =
                 new NodeStatus.LogStatus("leader", 1, 3, 2, List.of(), "paused: 1 of 3 voters", null, null);
-        feed.say(Statuses.of(1, NODES, "active", "lamp-3", log));
+        List<String> lines = List.of(
+                RecordingLines.head("lab").toString(),
+                RecordingLines.of(1, Statuses.of(1, NODES, "active", "lamp-3", log))
+                        .toString());
+        feed.say(TraceFile.of(lines).moments().get(0).status());
         assertThat(note(1)).isEqualTo("Auctioneer · no quorum");
     }
 

@@ -1,5 +1,8 @@
 package org.gavel.node.tools.recording;
 
+import com.google.gson.JsonArray;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -12,8 +15,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.DownCause;
+import org.gavel.protocol.monitor.MonitorJson;
+import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.TracedCommit;
+import org.gavel.protocol.replication.GroupReport;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceJson;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.ElectionCause;
 import org.gavel.protocol.wire.ElectionCause.Kind;
@@ -22,6 +29,8 @@ import org.gavel.protocol.wire.ElectionRecord.Discard;
 import org.gavel.protocol.wire.ElectionRecord.Part;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Finding;
+import org.gavel.protocol.wire.Json;
+import org.gavel.protocol.wire.MalformedException;
 
 /** Completes the events of earlier versions, which said some facts only in sentences and recorded no elections. */
 public final class EarlierEvents {
@@ -110,6 +119,31 @@ public final class EarlierEvents {
 
     private static <T> Stream<T> listed(List<T> orNull) {
         return Stream.ofNullable(orNull).flatMap(List::stream).filter(Objects::nonNull);
+    }
+
+    /** Returns the status with the pause of a log, which before version 0.7 only a notice named. */
+    static NodeStatus withPauses(NodeStatus status) throws MalformedException {
+        NodeStatus.Details details = status.details();
+        if (details == null) {
+            return status;
+        }
+        NodeStatus ofRing = isPaused(status.ringLog(), details.ringLog()) ? paused(status, "ringLog") : status;
+        return isPaused(status.auction(), details.auctionLog()) ? paused(ofRing, "auctionLog") : ofRing;
+    }
+
+    private static boolean isPaused(NodeStatus.LogStatus log, NodeStatus.LogReport report) {
+        boolean lacksState = report == null || report.state() == null;
+        return lacksState && log != null && log.notice() != null && log.notice().startsWith("paused");
+    }
+
+    private static NodeStatus paused(NodeStatus status, String log) throws MalformedException {
+        JsonObject json = JsonParser.parseString(TraceJson.write(status)).getAsJsonObject();
+        JsonObject details = json.getAsJsonObject("details");
+        if (!details.has(log)) {
+            details.add(log, Json.object("leader", status.uid(), "holders", new JsonArray()));
+        }
+        details.getAsJsonObject(log).addProperty("state", GroupReport.State.PAUSED.name());
+        return MonitorJson.readStatus(json.toString());
     }
 
     /** Returns the cause that a recording's reason for the loss of a node names. */

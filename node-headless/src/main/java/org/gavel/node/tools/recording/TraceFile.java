@@ -161,7 +161,8 @@ public final class TraceFile {
         JsonFields line = JsonFields.ofFile(SavedJson.parseLine(text), "the line");
         long atMs = Math.max(notBeforeMs, line.number("atMs"));
         if (line.has("status")) {
-            NodeStatus status = parseReport(line, "status", MonitorJson::readStatus);
+            NodeStatus status =
+                    parseReport(line, "status", json -> EarlierEvents.withPauses(MonitorJson.readStatus(json)));
             return Moment.of(atMs, status);
         }
         if (line.has("event")) {

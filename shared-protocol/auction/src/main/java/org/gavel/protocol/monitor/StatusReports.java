@@ -59,7 +59,7 @@ public final class StatusReports {
 
     private static State ofOldRecording(LogStatus log, boolean leads, boolean follows) {
         if (leads) {
-            return log.notice() != null && log.notice().startsWith("paused") ? State.PAUSED : State.SERVING;
+            return State.SERVING;
         }
         return switch (log.role()) {
             case "candidate" -> State.CANDIDATE;
