@@ -22,6 +22,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javafx.animation.Animation;
 import javafx.application.Platform;
@@ -114,6 +116,17 @@ class DesktopArchitectureTest {
         }
         assertThat(names.stream().filter(name -> names.indexOf(name) != names.lastIndexOf(name)).distinct())
             .containsExactlyInAnyOrder("Bidder.java", "Operation.java", "Recorder.java");
+    }
+
+    /** Words change, so a fact that code acts on needs a type. */
+    @Test
+    void shouldDecideNothingByASentence() throws IOException {
+        Pattern search = Pattern.compile("\\b(sentence|why|reason|notice|result|trouble|details|headline|caption)(\\(\\))?\\)?\\s*\\.(contains|startsWith|endsWith|matches)\\(");
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                assertThat(search.matcher(Files.readString(file)).results().map(MatchResult::group)).as("%s", file).isEmpty();
+            }
+        }
     }
 
     @Test

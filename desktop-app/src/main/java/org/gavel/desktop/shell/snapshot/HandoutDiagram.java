@@ -137,7 +137,7 @@ final class HandoutDiagram {
         addPhase(
                 lanes.isEmpty() && left > NAMES_WIDTH ? 0 : NAMES_WIDTH,
                 left,
-                "Suspicion",
+                handout.account().firstPhase(),
                 time.suspicion(),
                 "suspicion");
         addPhase(left, border, "Election", time.election(), "tokens");
