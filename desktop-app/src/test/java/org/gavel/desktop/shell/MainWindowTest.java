@@ -8,6 +8,7 @@ import javafx.event.Event;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
 import javafx.scene.control.Spinner;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
@@ -147,10 +148,10 @@ class MainWindowTest {
     @Test
     void shouldStartANodeHereOrHideTheButton() {
         TestWindow.await("6 of 6 nodes responding", () -> text(Ids.ALIVE_COUNT).equals("6 of 6 nodes responding"));
-        robot.clickOn("#" + Ids.START_NODE);
+        robot.clickOn("#" + Ids.START_NODE).clickOn("With a random ID");
         TestWindow.await("asked", () -> feed.asked.contains("start"));
         feed.whyNoStart("32 nodes run on this machine already");
-        TestWindow.await("no more", () -> !window.find(Ids.START_NODE, Button.class).isVisible());
+        TestWindow.await("no more", () -> !window.find(Ids.START_NODE, MenuButton.class).isVisible());
     }
 
     @Test

@@ -96,10 +96,6 @@ final class NodeActions {
         return desk.feed().nodes().inject(Map.of(node, InjectedFault.of(kind, forMs)));
     }
 
-    void addNode() {
-        addNode(Uid.NOBODY);
-    }
-
     /** Starts one more node, and reports the result. With {@link Uid#NOBODY}, it may have any ID. */
     void addNode(Uid wanted) {
         desk.noteFault("You added " + (wanted.isNobody() ? "a node" : "the node " + wanted.shortForm()), desk.feed().nodes().startNode(wanted))

@@ -7,10 +7,8 @@ import java.util.function.Consumer;
 import javafx.css.PseudoClass;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
-import javafx.scene.control.Button;
 import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuButton;
-import javafx.scene.control.Tooltip;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
@@ -54,6 +52,7 @@ final class RingCard {
     private final RingLegend legend;
     private final VBox root;
     private final FaultMenu faultMenu;
+    private final AddNodeMenu add;
     private final FocusTabs tabs = new FocusTabs(this::choose);
     private final VotesPanel votes = new VotesPanel(this::openLog);
     private final ReplayMark mark = new ReplayMark();
@@ -74,9 +73,6 @@ final class RingCard {
     @FXML
     private MenuButton export;
 
-    @FXML
-    private Button add;
-
     RingCard(
             Desk desk,
             NodeActions actions,
@@ -93,7 +89,8 @@ final class RingCard {
         ring.addEventHandler(ContextMenuEvent.CONTEXT_MENU_REQUESTED, this::onMenu);
         ring.onRestart(this::canRestart, uid -> actions.perform(NodeAction.RESTART, uid));
         faultMenu = new FaultMenu(desk, actions, checkAuction);
-        right.getChildren().add(0, faultMenu);
+        add = new AddNodeMenu(desk, actions);
+        right.getChildren().addAll(0, List.of(faultMenu, add));
         tools.getChildren().addAll(0, List.of(mark, tabs));
         ring.showMachines();
         HBox body = new HBox(ring, votes);
@@ -108,8 +105,6 @@ final class RingCard {
         root.widthProperty().addListener(change -> fitTools());
         desk.preferences().addListener(change -> fitLegend());
         NotesMenu.addTo(export, desk);
-        add.setOnAction(event -> actions.addNode());
-        add.setTooltip(new Tooltip("Start one more node"));
         right.getChildren().add(2, power.buttons());
     }
 

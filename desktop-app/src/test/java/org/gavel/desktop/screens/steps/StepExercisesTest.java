@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.testfx.api.FxRobot;
 
-/** Performs the exercises of the teacher's guide in the window, with the mouse and with the keyboard alone. */
+/** Performs the exercises of the Learn screen in the window, with the mouse and with the keyboard alone. */
 @Tag("ci")
 class StepExercisesTest {
     private static final int TRIES_MAX = 80;
