@@ -69,6 +69,7 @@ public final class Ids {
 
     /** The Cluster screen and the inspector. */
     public static final class Cluster {
+        public static final String REPLAY_MARK = "replay-mark";
         public static final String RING = "ring";
         public static final String INSPECTOR = "inspector";
         public static final String EMPTY = "cluster-empty";

@@ -45,7 +45,7 @@ class ReplayOnScreenTest {
         TestWindow.call(() -> studio.app()
                         .noteFault("You killed it", studio.app().feed().nodes().kill(node)))
                 .join();
-        studio.passUntil("the replay", () -> studio.shows(ClusterIds.REPLAY_MARK));
+        studio.passUntil("the replay", () -> studio.shows(Ids.Cluster.REPLAY_MARK));
         studio.pass(4_000);
     }
 
@@ -57,7 +57,7 @@ class ReplayOnScreenTest {
         kill(former);
         review("replay");
 
-        assertThat(studio.text(ClusterIds.REPLAY_MARK)).matches("Replay: [3-6] s ago");
+        assertThat(studio.text(Ids.Cluster.REPLAY_MARK)).matches("Slow-motion replay, [3-6] s ago");
         assertThat(auctioneer()).isNotEqualTo(former);
         assertThat(studio.text("ring-bid-label"))
                 .contains("led by " + studio.view().nameOf(auctioneer()));
@@ -67,7 +67,7 @@ class ReplayOnScreenTest {
         studio.press("bid-yes");
         studio.pass(500);
 
-        assertThat(TestWindow.call(() -> studio.shows(ClusterIds.REPLAY_MARK))).isFalse();
+        assertThat(TestWindow.call(() -> studio.shows(Ids.Cluster.REPLAY_MARK))).isFalse();
         assertThat(TestWindow.call(() -> studio.texts("#cluster-slot"))).anyMatch(text -> text.startsWith("Replay"));
         assertThat(TestWindow.call(() -> studio.texts(".gavel")))
                 .noneMatch(text -> text.contains("wait for an auctioneer"));
@@ -84,7 +84,7 @@ class ReplayOnScreenTest {
         Uid former = studio.view().accounts().ring().leader();
         kill(former);
 
-        assertThat(TestWindow.call(() -> studio.shows(ClusterIds.REPLAY_MARK))).isTrue();
+        assertThat(TestWindow.call(() -> studio.shows(Ids.Cluster.REPLAY_MARK))).isTrue();
         assertThat(studio.view().accounts().ring().leader()).isNotEqualTo(former);
         assertThat(studio.text(Ids.LEADER_BADGE))
                 .contains(studio.view().nameOf(studio.view().accounts().ring().leader()));
@@ -92,7 +92,7 @@ class ReplayOnScreenTest {
         TestWindow.run(() -> ((Stage) studio.app().window()).setFullScreen(true));
         studio.pass(500);
         review("full-screen");
-        assertThat(TestWindow.call(() -> studio.shows(ClusterIds.FOCUS) && studio.shows(ClusterIds.REPLAY_MARK)))
+        assertThat(TestWindow.call(() -> studio.shows(ClusterIds.FOCUS) && studio.shows(Ids.Cluster.REPLAY_MARK)))
                 .isTrue();
     }
 
@@ -101,7 +101,7 @@ class ReplayOnScreenTest {
         studio.app().feed().nodes().kill(auctioneer()).join();
 
         studio.passUntil("the result", () -> {
-            assertThat(studio.shows(ClusterIds.REPLAY_MARK)).isFalse();
+            assertThat(studio.shows(Ids.Cluster.REPLAY_MARK)).isFalse();
             return studio.texts("#cluster-slot").stream().anyMatch(text -> text.startsWith("Replay"));
         });
     }

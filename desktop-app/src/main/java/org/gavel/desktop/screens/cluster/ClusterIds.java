@@ -2,7 +2,6 @@ package org.gavel.desktop.screens.cluster;
 
 /** The node IDs of the Cluster screen's parts that tests look up. The FXML files assign most of them. */
 public final class ClusterIds {
-    public static final String REPLAY_MARK = "replay-mark";
     public static final String GUIDE = "guide";
     public static final String GUIDE_PROGRESS = "guide-progress";
     public static final String GUIDE_START = "guide-start";

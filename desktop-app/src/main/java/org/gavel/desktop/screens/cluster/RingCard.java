@@ -11,6 +11,7 @@ import javafx.scene.control.ContextMenu;
 import javafx.scene.control.MenuButton;
 import javafx.scene.input.ContextMenuEvent;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
@@ -30,6 +31,7 @@ import org.gavel.protocol.identity.Uid;
 
 /** The card around the ring, with its buttons, its context menu, the votes and the legend. */
 final class RingCard {
+    private static final PseudoClass PAST = PseudoClass.getPseudoClass("past");
     /** The buttons lose their words step by step, to leave room for the tabs. */
     private static final PseudoClass FULL = PseudoClass.getPseudoClass("full");
 
@@ -41,6 +43,10 @@ final class RingCard {
 
     private static final double TIGHT_BELOW_EM = 68;
     private static final double TINY_BELOW_EM = 44;
+    /** In a narrower card, the tabs would lose their names. They get a row of their own, and the legend makes room. */
+    private static final double TABS_APART_BELOW_EM = 38;
+    /** Once there is an auction, its logs are worth a ring that has only this share of its comfortable width. */
+    private static final double RING_SHARE_WITH_AUCTION = 0.8;
     /** A lower card gives all its room to the ring. */
     private static final double LEGEND_FROM_PX = 345;
 
@@ -54,8 +60,8 @@ final class RingCard {
     private final FaultMenu faultMenu;
     private final AddNodeMenu add;
     private final FocusTabs tabs = new FocusTabs(this::choose);
+    private final HBox tabsRow = new HBox();
     private final VotesPanel votes = new VotesPanel(this::openLog);
-    private final ReplayMark mark = new ReplayMark();
     private final YieldingRows yielding = new YieldingRows();
     private String inFocus = "";
     private ContextMenu menu;
@@ -91,7 +97,7 @@ final class RingCard {
         faultMenu = new FaultMenu(desk, actions, checkAuction);
         add = new AddNodeMenu(desk, actions);
         right.getChildren().addAll(0, List.of(faultMenu, add));
-        tools.getChildren().addAll(0, List.of(mark, tabs));
+        tools.getChildren().add(0, tabs);
         ring.showMachines();
         HBox body = new HBox(ring, votes);
         body.setMinSize(0, 0);
@@ -99,7 +105,9 @@ final class RingCard {
         HBox.setHgrow(ring, Priority.ALWAYS);
         VBox.setVgrow(body, Priority.ALWAYS);
         legend = new RingLegend(ring);
-        root.getChildren().addAll(body, legend);
+        tabsRow.getStyleClass().add("ring-tools");
+        Visibility.show(false, tabsRow);
+        root.getChildren().addAll(tabsRow, body, legend);
 
         root.heightProperty().addListener(change -> fitLegend());
         root.widthProperty().addListener(change -> fitTools());
@@ -110,7 +118,7 @@ final class RingCard {
 
     private void fitLegend() {
         int fontPx = desk.preferences().get().fontPx();
-        Visibility.show(RingLegend.fits(root.getHeight(), fontPx) && root.getHeight() >= LEGEND_FROM_PX, legend);
+        Visibility.show(RingLegend.fits(root.getHeight(), fontPx) && root.getHeight() >= LEGEND_FROM_PX && !tabsRow.isVisible(), legend);
     }
 
     Node node() {
@@ -170,7 +178,9 @@ final class RingCard {
 
     /** Marks this card, and another one, as a replay of this time. Without a time, they show the present. */
     void markPast(OptionalLong shownMs, Node other) {
-        mark.show(shownMs, desk.view().get().nowMs(), root, other);
+        shownMs.ifPresent(thenMs -> ring.dateReplay(desk.view().get().nowMs() - thenMs));
+        root.pseudoClassStateChanged(PAST, shownMs.isPresent());
+        other.pseudoClassStateChanged(PAST, shownMs.isPresent());
     }
 
     private void openLog(long index) {
@@ -193,7 +203,14 @@ final class RingCard {
         root.pseudoClassStateChanged(FULL, power.offersRestart() && widthEm < RESTART_FITS_FROM_EM);
         root.pseudoClassStateChanged(TIGHT, known && widthEm < TIGHT_BELOW_EM);
         root.pseudoClassStateChanged(TINY, known && widthEm < TINY_BELOW_EM);
-        votes.fit(!known || widthEm - VotesPanel.WIDTH_EM >= ring.readableWidthEm());
+        Pane tabsHome = known && widthEm < TABS_APART_BELOW_EM ? tabsRow : tools;
+        if (tabs.getParent() != tabsHome) {
+            tabsHome.getChildren().add(0, tabs);
+            Visibility.show(tabsHome == tabsRow, tabsRow);
+            fitLegend();
+        }
+        double share = besideRing.isEmpty() ? 1 : RING_SHARE_WITH_AUCTION;
+        votes.fit(!known || widthEm - VotesPanel.WIDTH_EM >= share * ring.readableWidthEm());
     }
 
     private boolean canRestart(Uid uid) {

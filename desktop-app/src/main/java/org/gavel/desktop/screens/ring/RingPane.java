@@ -35,6 +35,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Motion;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.text.Durations;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.GroupAccount;
@@ -81,6 +82,7 @@ public final class RingPane extends Pane {
     private final BidLayer bids = new BidLayer();
     private final TokenLayer tokens = new TokenLayer();
     private final Pill replay = new Pill();
+    private String replayAge = "";
     private final Map<Uid, NodeFigure> figures = new HashMap<>();
 
     private final ObjectProperty<OnShow> onShow = new SimpleObjectProperty<>(new OnShow(Set.of(), Set.of()));
@@ -123,6 +125,7 @@ public final class RingPane extends Pane {
         setPrefSize(0, 0);
         getChildren().addAll(backdrop, pulses, probes, middle, bids, tokens, replay);
         replay.setVisible(false);
+        replay.setId(Ids.Cluster.REPLAY_MARK);
         getChildren().forEach(layer -> layer.setManaged(false));
         List.of(pulses.lines(), links, cuts, pulses, probes, bids, tokens, replay)
                 .forEach(layer -> layer.setMouseTransparent(true));
@@ -265,8 +268,17 @@ public final class RingPane extends Pane {
     }
 
     /** The label takes the top left corner, unless the heading of a partition's side is there. */
+    /** Says on the mark of a replay how long ago the step on show was. */
+    public void dateReplay(long agoMs) {
+        String age = ", " + (agoMs < 1_000 ? "just now" : agoMs < 60_000 ? agoMs / 1_000 + " s ago" : Durations.clock(agoMs) + " min ago");
+        if (!age.equals(replayAge)) {
+            replayAge = age;
+            placeReplay();
+        }
+    }
+
     private Bounds placeReplay() {
-        replay.dress("Slow-motion replay", "replay-label");
+        replay.dress("Slow-motion replay" + replayAge, "replay-label");
         replay.autosize();
         double y = REPLAY_MARGIN + replay.getHeight() / 2;
         replay.centreAt(REPLAY_MARGIN + replay.getWidth() / 2, seating.circles().size() > 1 ? getHeight() - y : y);

@@ -40,6 +40,8 @@ public final class TimelineScreen implements Screen {
     private static final double LINE_EM = 2.1;
     /** The diagram's share of the height at first. */
     private static final double DIAGRAM_SHARE = 0.74;
+    /** This is a height of the screen, in font sizes. */
+    private static final double LOG_FROM_EM = 38;
     /** In a narrower screen, measured in font sizes, some buttons show only their icons. */
     private static final double WIDE_EM = 60;
     /** New events are laid out every so many ticks, which is four times a second. */
@@ -134,6 +136,7 @@ public final class TimelineScreen implements Screen {
         split.setDividerPositions(DIAGRAM_SHARE);
         TimelineFiles.fill(export, desk, model);
         listen();
+        root.heightProperty().addListener((property, before, now) -> fitLog(before.doubleValue(), now.doubleValue()));
         return root;
     }
 
@@ -241,6 +244,14 @@ public final class TimelineScreen implements Screen {
         diagram.select(entry, entry == null || entry.election() != null ? Set.of() : model.past(entry));
         if (entry != null) {
             diagram.reveal(entry);
+        }
+    }
+
+    /** The log folds away when the window becomes too low to show it beside the lanes of a small ring. */
+    private void fitLog(double heightBefore, double height) {
+        double lowPx = LOG_FROM_EM * desk.letters().get();
+        if (height < lowPx != (heightBefore > 0 && heightBefore < lowPx)) {
+            logShown.setSelected(height >= lowPx);
         }
     }
 
