@@ -30,13 +30,18 @@ class SmallWindowTest {
             studio.press(ClusterIds.GUIDE_START);
             studio.awaitText("#" + ClusterIds.FOCUS, "Banker's lamp");
             studio.pass(500);
-            List<String> drawn = TestWindow.call(() -> studio.app().scene().lookup("#" + ClusterIds.FOCUS).lookupAll(".text").stream().map(text -> ((Text) text).getText()).toList());
+            List<String> drawn = TestWindow.call(
+                    () -> studio.app().scene().lookup("#" + ClusterIds.FOCUS).lookupAll(".text").stream()
+                            .map(text -> ((Text) text).getText())
+                            .toList());
             assertThat(drawn).contains("Banker's lamp");
 
             studio.open(ScreenId.TIMELINE);
             studio.pass(500);
 
-            assertThat(TestWindow.call(() -> studio.texts(".timeline"))).contains("Log").noneMatch(text -> text.endsWith(" events") && text.contains(" of "));
+            assertThat(TestWindow.call(() -> studio.texts(".timeline")))
+                    .contains("Log")
+                    .noneMatch(text -> text.endsWith(" events") && text.contains(" of "));
         }
     }
 }

@@ -35,7 +35,8 @@ class VotesPanelTest {
 
         studio.press("election-skip");
         studio.awaitText(PANEL, "takes bids");
-        assertThat(TestWindow.call(() -> studio.texts(".ring"))).noneMatch(text -> text.startsWith("Slow-motion replay"));
+        assertThat(TestWindow.call(() -> studio.texts(".ring")))
+                .noneMatch(text -> text.startsWith("Slow-motion replay"));
         studio.pass(15_000);
         tour.bidAgain();
         tour.requireBidsInEveryLog();

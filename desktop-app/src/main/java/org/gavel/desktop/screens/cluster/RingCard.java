@@ -118,7 +118,9 @@ final class RingCard {
 
     private void fitLegend() {
         int fontPx = desk.preferences().get().fontPx();
-        Visibility.show(RingLegend.fits(root.getHeight(), fontPx) && root.getHeight() >= LEGEND_FROM_PX && !tabsRow.isVisible(), legend);
+        Visibility.show(
+                RingLegend.fits(root.getHeight(), fontPx) && root.getHeight() >= LEGEND_FROM_PX && !tabsRow.isVisible(),
+                legend);
     }
 
     Node node() {

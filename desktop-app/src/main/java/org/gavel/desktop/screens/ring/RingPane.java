@@ -270,7 +270,10 @@ public final class RingPane extends Pane {
     /** The label takes the top left corner, unless the heading of a partition's side is there. */
     /** Says on the mark of a replay how long ago the step on show was. */
     public void dateReplay(long agoMs) {
-        String age = ", " + (agoMs < 1_000 ? "just now" : agoMs < 60_000 ? agoMs / 1_000 + " s ago" : Durations.clock(agoMs) + " min ago");
+        String age = ", "
+                + (agoMs < 1_000
+                        ? "just now"
+                        : agoMs < 60_000 ? agoMs / 1_000 + " s ago" : Durations.clock(agoMs) + " min ago");
         if (!age.equals(replayAge)) {
             replayAge = age;
             placeReplay();
