@@ -4,15 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
 
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import javafx.scene.control.Button;
+import javafx.scene.control.CheckBox;
+import javafx.scene.control.TextField;
 import org.gavel.desktop.screens.learn.lesson.Lesson;
+import org.gavel.desktop.screens.learn.lesson.LessonLibrary;
 import org.gavel.desktop.screens.learn.lesson.Prediction;
 import org.gavel.desktop.screens.learn.lesson.RingExperiment;
 import org.gavel.desktop.screens.learn.lesson.RingExperiment.Order;
+import org.gavel.desktop.testing.FakeDesk;
+import org.gavel.desktop.testing.TestWindow;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,6 +76,24 @@ class RingExperimentTest {
         }
         assertElection(ring, List.of(), seed, ofAll);
         assertElection(ring, List.of(ring.get(0)), seed, n + hops(ring, 0, Collections.max(ring)) % n);
+    }
+
+    @Test
+    void shouldSaveALessonFileThatRepeatsTheExperiment(@TempDir Path folder) throws Exception {
+        FakeDesk app = new FakeDesk(null, Optional.of(folder));
+        TestWindow.run(() -> {
+            new ExperimentForm(app.desk(), experiment -> {}).show();
+            app.find("experiment-starters", TextField.class).setText("2000");
+            app.find("experiment-predicts", CheckBox.class).setSelected(false);
+            app.find("experiment-save", Button.class).fire();
+        });
+        assertThat(app.awaitNotice().title()).isEqualTo("Lesson saved");
+
+        Lesson saved = LessonLibrary.read(folder.resolve("ring-lesson.txt"));
+        PlayedLesson played = new PlayedLesson(saved, saved.seed().orElseThrow());
+
+        assertThat(played.predictions()).isEmpty();
+        assertThat(played.page(1).text()).contains("fjord won after 8 token messages.");
     }
 
     @Test

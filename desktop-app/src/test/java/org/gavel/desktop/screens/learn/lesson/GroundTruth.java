@@ -26,9 +26,15 @@ final class GroundTruth implements OperationObserver {
         private long epoch;
         private long formerEpoch;
         private long firstEpoch;
+        private final List<TraceEvent> starts = new ArrayList<>();
 
         Uid uid() {
             return uid;
+        }
+
+        /** Counts the nodes that started its election of their own accord. */
+        long initiators() {
+            return starts.stream().filter(event -> event.epoch() > formerEpoch).count();
         }
 
         /** Counts the tokens that were sent in its election. */
@@ -85,6 +91,9 @@ final class GroundTruth implements OperationObserver {
         if (event.protocol().equals("replication") && event.kind().equals("serving")) {
             // A node may lead for less than one step if the next election has already begun.
             (event.group() == Links.RING_GROUP ? ring : auction).leads(event.node(), event.epoch());
+        }
+        if (event.protocol().equals("election") && event.kind().equals("started")) {
+            (event.group() == Links.RING_GROUP ? ring : auction).starts.add(event);
         }
         if (event.protocol().equals("election") && event.isSending()) {
             (event.group() == Links.RING_GROUP ? ring : auction).sent.add(event.at(world.nowMs()));

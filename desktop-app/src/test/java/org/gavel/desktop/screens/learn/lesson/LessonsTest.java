@@ -25,6 +25,7 @@ import org.gavel.node.verification.simulation.WorldSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -141,6 +142,16 @@ class LessonsTest {
     void shouldSwitchOnOneStoppedNode(String who) throws LessonFormatException {
         play(LessonReader.read("# Back\n\nDo: switch off 2 idle nodes\nDo: switch on " + who), 1);
         assertThat(world.livingNodes()).hasSize(4);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"let all candidates start together, 3", "let the smallest follower start the election, 1"})
+    void shouldChooseTheInitiatorsOfAnAuctioneersElection(String action, int initiators) throws LessonFormatException {
+        play(
+                LessonReader.read("# Followers\n\nDo: start an auction\nDo: " + action
+                        + "\nDo: kill the auctioneer\nDo: wait for a new auctioneer"),
+                1);
+        assertThat(truth.auction().initiators()).isEqualTo(initiators);
     }
 
     private void play(Lesson lesson, int seed) {
