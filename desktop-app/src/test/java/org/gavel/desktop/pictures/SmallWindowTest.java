@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class SmallWindowTest {
     @Test
     void shouldOpenTheVotesWithTheFirstAuction() {
-        try (Studio studio = new Studio(1_200, 780)) {
+        try (Studio studio = new Studio(1_120, 780)) {
             assertThat(TestWindow.call(() -> studio.shows(ClusterIds.VOTES))).isFalse();
 
             studio.press(ClusterIds.GUIDE_START);

@@ -96,7 +96,7 @@ final class ClientStreams implements OperationObserver {
             return;
         }
         String outcome = new String(entry.outcome(), StandardCharsets.UTF_8);
-        if (!entry.hasOutcome(event.outcome())) {
+        if (!entry.hasEvent(event.outcome())) {
             complain(InvariantNames.ONE_ORDER, process + " received " + event + " of " + event.auctionId() + ", but the committed outcome is " + outcome);
         }
         if (before != null && event.seq() <= before) {

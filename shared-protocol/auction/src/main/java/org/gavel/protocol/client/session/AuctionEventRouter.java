@@ -44,7 +44,7 @@ record AuctionEventRouter(
      */
     Outcome onEntry(LogEntry entry, byte[] answer, ReportedOutcome outcome, boolean own) {
         if (!audience.isEmpty() || !outcome.isBid()) {
-            ReportedOutcome shown = outcome.isBid() ? outcome : SecretAmounts.inEnd(outcome);
+            ReportedOutcome shown = SecretAmounts.inEvent(outcome);
             AuctionEvent event = AuctionEvent.of(auctionId, entry.index(), entry.timeMs(), shown, own);
             if (!event.hidden()) {
                 part.note(event, own, entry.client().equals(bidder));

@@ -35,8 +35,13 @@ public final class SecretAmounts {
                         : snapshot);
     }
 
+    /** Returns the outcome of a log entry as every watcher may see it. */
+    public static ReportedOutcome inEvent(ReportedOutcome outcome) {
+        return outcome.isBid() ? outcome : inEnd(outcome);
+    }
+
     /** Returns an outcome whose reason does not name the reserve that was missed. */
-    static ReportedOutcome inEnd(ReportedOutcome outcome) {
+    private static ReportedOutcome inEnd(ReportedOutcome outcome) {
         Reason shown = outcome.why().withoutReserve();
         if (shown.equals(outcome.why())) {
             return outcome;
