@@ -15,6 +15,7 @@ import javafx.scene.control.ScrollPane;
 import javafx.scene.control.Spinner;
 import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
+import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.testing.FakeFeed;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.testfx.api.FxRobot;
 
 @Tag("ci")
 class LearnScreenTest {
@@ -232,9 +234,12 @@ class LearnScreenTest {
             press(window, Ids.yes(ExperimentForm.ID));
             press(window, Ids.Learn.choice(5));
             TestWindow.await("the second question", () -> scene.lookup("#" + Ids.Learn.NUMBER) != null);
-            TestWindow.run(() ->
-                    window.find(Ids.Learn.NUMBER, Spinner.class).getEditor().setText("15"));
-            press(window, Ids.Learn.choice(1));
+            Spinner<?> number = window.find(Ids.Learn.NUMBER, Spinner.class);
+            TestWindow.run(number::requestFocus);
+            TestWindow.await(
+                    "the number is selected",
+                    () -> number.getEditor().getSelectedText().equals("1"));
+            new FxRobot().write("15").push(KeyCode.ENTER);
 
             TestWindow.await("both are compared", () -> {
                 if (scene.lookup("#election-skip") instanceof Button skip) {
