@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.gavel.desktop.model.election.Election;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.DownCause;
@@ -69,6 +68,11 @@ final class EpisodeReader {
     private void read(NodeSign sign) {
         long atMs = sign.atMs();
         if (sign instanceof NodeSign.Heard heard) {
+            if (situation != null
+                    && situation.announcedEnd().isPresent()
+                    && heard.situation().announcedEnd().isEmpty()) {
+                note(atMs, DownCause.CRASHED, Certainty.OBSERVED); // This is the next process.
+            }
             alive(atMs);
             witnesses.values().removeIf(one -> atMs - one.lastMs() > (one.hasVerdict() ? 0 : SUSPICION_MAX_MS));
             name = heard.name();
@@ -174,10 +178,9 @@ final class EpisodeReader {
         NodeSituation before =
                 situation == null || !isDown ? null : situation.electedBy(group -> isElected(group, fromMs));
         // A node announces a fault before it obeys, which explains its end even if nothing else does.
-        DownCause how = Stream.of(DownCause.CRASHED, DownCause.SHUT_DOWN)
-                .filter(announced ->
-                        before != null && before.faultThatCauses(announced).isPresent())
-                .reduce(cause, DownCause::refinedBy);
+        DownCause how = before == null
+                ? cause
+                : before.announcedEnd().map(cause::refinedBy).orElse(cause);
         return new NodeEpisode(node, name, fromMs, untilMs, how, isDown, List.copyOf(witnesses.values()), before);
     }
 

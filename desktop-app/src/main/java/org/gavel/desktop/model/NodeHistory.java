@@ -87,7 +87,7 @@ final class NodeHistory {
         Evidence node = evidence(uid);
         List<NodeSign> signs = node.signs;
         int place = signs.size();
-        while (place > 0 && signs.get(place - 1).atMs() > sign.atMs()) {
+        while (place > 0 && isBefore(sign, signs.get(place - 1))) {
             place--;
         }
         boolean isStatus = sign instanceof NodeSign.Heard;
@@ -98,15 +98,24 @@ final class NodeHistory {
                 break;
             }
         }
-        // Of the statuses in a row, only the first and the last matter.
+        // A status that repeats the one before it matters only until the next one arrives.
         if (isStatus
                 && place >= 2
-                && signs.subList(place - 2, place).stream().allMatch(NodeSign.Heard.class::isInstance)) {
+                && signs.get(place - 2) instanceof NodeSign.Heard first
+                && signs.get(place - 1) instanceof NodeSign.Heard second
+                && first.situation().equals(second.situation())) {
             signs.remove(--place);
         }
         signs.add(place, sign);
         signs.subList(0, Math.max(0, signs.size() - SIGNS_MAX)).clear();
         outdate(node);
+    }
+
+    /** A process may start and send its first status within one millisecond. */
+    private static boolean isBefore(NodeSign sign, NodeSign other) {
+        return sign.atMs() == other.atMs()
+                ? sign instanceof NodeSign.Ran && other instanceof NodeSign.Heard
+                : sign.atMs() < other.atMs();
     }
 
     private void outdate(Evidence node) {

@@ -3,6 +3,7 @@ package org.gavel.desktop.model;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.gavel.desktop.feed.NodeReport;
 import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.link.Links;
@@ -42,6 +43,13 @@ public record NodeSituation(
                 group,
                 isAuctioneer || hasElected.test(group),
                 faults);
+    }
+
+    /** Returns how its process is about to end on a user's request. */
+    Optional<DownCause> announcedEnd() {
+        return Stream.of(DownCause.CRASHED, DownCause.SHUT_DOWN)
+                .filter(cause -> faultThatCauses(cause).isPresent())
+                .findFirst();
     }
 
     /** Returns the first of its faults that takes a node down in this way. */

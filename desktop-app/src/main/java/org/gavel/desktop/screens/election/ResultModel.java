@@ -65,7 +65,9 @@ record ResultModel(
         return new ResultModel(
                 headline + ".",
                 detail,
-                account.map(known -> known.time().lastHeardBriefly(former)).orElse(""),
+                account.filter(known -> !known.isVoluntary())
+                        .map(known -> known.time().lastHeardBriefly(former))
+                        .orElse(""),
                 summary.map(ResultModel::figures).orElse(List.of()),
                 account.map(known -> phases(known, former, leader)).orElse(List.of()),
                 summary.map(Election::atMs).orElse(script.endedMs()));

@@ -80,12 +80,15 @@ class NodeHistoryTest {
     private long priceCents = 50_00;
 
     /**
-     * In seed 104, a node is back before anybody misses it. {@code -Dgavel.seed=FIRST -Dgavel.seeds=COUNT} runs others.
+     * In seed 104, a node is back before anybody misses it. In the others, it fails again soon after it has returned at
+     * its former address. {@code -Dgavel.seed=FIRST -Dgavel.seeds=COUNT} runs others.
      */
     static LongStream seeds() {
         long first = Long.getLong("gavel.seed", 1);
         long count = Long.getLong("gavel.seeds", Boolean.getBoolean("gavel.exhaustive") ? 100 : 4);
-        return LongStream.concat(LongStream.range(first, first + count), LongStream.of(104));
+        return LongStream.concat(
+                LongStream.range(first, first + count),
+                LongStream.of(104, 131_000_042, 131_000_056, 131_000_076, 131_000_079, 131_000_092));
     }
 
     @ParameterizedTest

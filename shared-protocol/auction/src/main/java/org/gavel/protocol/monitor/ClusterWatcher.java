@@ -284,6 +284,21 @@ public final class ClusterWatcher {
         }
     }
 
+    /**
+     * A node that speaks for itself is back, however recently it was lost. A member that searches may have restarted.
+     */
+    private void onHello(PeerId from, NodeRef node) {
+        losses.remove(from);
+        found(node);
+        Watched watched = nodes.get(from);
+        if (watched != null
+                && watched.status != null
+                && watched.status.isMember()
+                && host.nowMs() - watched.subscribedMs >= SEARCH_MS) {
+            subscribe(watched);
+        }
+    }
+
     private void onLookupReply(AuctionMessage.LookupReply reply) {
         answerer = reply.answerer();
         lookupAnswered = true;
@@ -374,7 +389,7 @@ public final class ClusterWatcher {
             }
             switch (message.type()) {
                 case ANNOUNCE -> found(((Message.Announce) message).inm());
-                case HELLO -> found(((Message.Hello) message).node());
+                case HELLO -> onHello(from, ((Message.Hello) message).node());
                 case STATUS, TRACES, RECALLED, REFUSED -> read(from, message);
                 case GOODBYE -> lose(((Message.Goodbye) message).leaver(), DownCause.SHUT_DOWN);
                 case PROBE_REPLY -> Optional.ofNullable(silent.get(from)).ifPresent(ClusterWatcher.this::found);
@@ -392,6 +407,15 @@ public final class ClusterWatcher {
         @Override
         public void onUnacknowledged(PeerId peer) {
             loseSilent(peer);
+        }
+
+        /** A node that has restarted at its former address refuses the old link, and has not seen the subscription. */
+        @Override
+        public void onUndelivered(NodeRef peer, long group, Message message) {
+            Watched watched = nodes.get(peer.peer());
+            if (watched != null && !closed && message instanceof Message.Subscribe) {
+                subscribe(watched);
+            }
         }
 
         @Override
