@@ -38,11 +38,12 @@ final class AuctionViews {
         ItemView item = new ItemView(
                 row.auctionId(),
                 new ItemView.About(
-                        row.sale() ? ItemView.SALE_LABEL : row.auctionId(),
+                        row.sale() ? "Sale" : row.auctionId(),
                         row.title(),
                         entry.description(),
                         photo,
-                        true),
+                        true,
+                        row.sale()),
                 new ItemView.Price(caption, row.price(), row.bids(), buyNow, "", false),
                 clock(row),
                 badge(row),
@@ -63,7 +64,8 @@ final class AuctionViews {
                 .orElse(about.label());
         return new ItemView(
                 item.key(),
-                new ItemView.About(label, about.title(), about.description(), about.photo(), about.sample()),
+                new ItemView.About(
+                        label, about.title(), about.description(), about.photo(), about.sample(), about.wholeSale()),
                 item.price(),
                 item.clock(),
                 item.badge(),
@@ -75,7 +77,7 @@ final class AuctionViews {
     static ItemView recorded(String auctionId) {
         return new ItemView(
                 auctionId,
-                new ItemView.About("Replay", auctionId, "", Photo.NONE, false),
+                new ItemView.About("Replay", auctionId, "", Photo.NONE, false, false),
                 ItemView.Price.UNKNOWN,
                 ItemView.Clock.of(ItemView.Section.OPEN, -1, false),
                 Badge.NONE,

@@ -65,7 +65,7 @@ final class ItemCard extends VBox {
         String name = item.about().label();
         label.setText(name.length() <= LABEL_CHARS_MAX ? name : "…" + name.substring(name.length() - LABEL_CHARS_MAX));
         description.setText(item.about().description().replace('\n', ' '));
-        description.setWrapText(ItemView.SALE_LABEL.equals(name));
+        description.setWrapText(item.about().wholeSale());
         badge.setText(item.badge().label());
         badge.setVisible(item.badge() != Badge.NONE);
         badgeIcon.setIconCode(item.badge().icon());

@@ -15,9 +15,6 @@ import org.gavel.protocol.text.Names;
  * @param status a short text on who is winning or how the item ended
  */
 public record ItemView(String key, About about, Price price, Clock clock, Badge badge, String status, Listing listing) {
-    /** The label of a whole sale, whose description holds its figures. */
-    public static final String SALE_LABEL = "Sale";
-
     /** An item with less time left than this is ending soon. */
     public static final long SOON_MS = 120_000;
 
@@ -33,8 +30,10 @@ public record ItemView(String key, About about, Price price, Clock clock, Badge 
      *
      * @param label a lot number or an auction ID
      * @param sample whether the drawing of the sample item with this title may stand in for a photo
+     * @param wholeSale whether this is a sale of many lots, whose description holds its figures
      */
-    public record About(String label, String title, String description, Photo photo, boolean sample) {}
+    public record About(
+            String label, String title, String description, Photo photo, boolean sample, boolean wholeSale) {}
 
     /**
      * The price.

@@ -60,7 +60,7 @@ final class ResultCard {
         close.setOnAction(event -> onClose.run());
         Tooltip.install(
                 figures,
-                new Tooltip("The time runs from the first suspicion until the new leader served.\n"
+                new Tooltip("The time runs from the first suspicion or notice until the new leader served.\n"
                         + "The messages are tokens and announcements, one for each hop.\n"
                         + "\"At least\" means that there may have been more."));
     }

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.stage.FileChooser.ExtensionFilter;
 import org.gavel.desktop.model.event.SavedResults;
 import org.gavel.desktop.model.phones.PhoneStatus;
@@ -100,7 +101,7 @@ public final class LedgerFiles {
             write.run();
         } else if (desk.readOnly()) {
             CardPage page = CardPage.withoutCodes(
-                    words, title, cards, "the cards have no QR codes, because this app is read-only");
+                    words, title, cards, List.of("the cards have no QR codes, because this app is read-only"));
             writeCards(file, ledger, CompletableFuture.completedFuture(page), links);
         } else {
             desk.feeds().withClerkName(write);
@@ -141,8 +142,9 @@ public final class LedgerFiles {
                                 file,
                                 ledger,
                                 () -> page.markedHtml(ledger),
-                                page.notes().stream()
-                                        .map(note -> note.equals(CardPage.NO_WEB_NODE) ? noCodes : note)
+                                Stream.concat(
+                                                links.isEmpty() ? Stream.of(noCodes) : Stream.empty(),
+                                                page.notes().stream())
                                         .toList(),
                                 page.readers()))
                         .thenAcceptAsync(

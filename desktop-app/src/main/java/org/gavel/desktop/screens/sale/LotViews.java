@@ -41,7 +41,8 @@ public final class LotViews {
                         lot.title(),
                         Objects.requireNonNullElse(lot.description(), ""),
                         photo,
-                        sample),
+                        sample,
+                        false),
                 price(sale, lot),
                 clock,
                 sale.correction(lot)

@@ -125,7 +125,6 @@ public final class HandoutPage {
         String times =
                 " The times are the winner's, whose election begins with the first token that it sends or receives. "
                         + handout.account()
-                                .time()
                                 .lastHeard(handout.name(handout.account().former()));
         add("p", "caption", (legend(hasLanes) + times).strip());
     }

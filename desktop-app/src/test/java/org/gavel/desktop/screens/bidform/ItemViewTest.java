@@ -9,7 +9,7 @@ class ItemViewTest {
     void shouldTellAScreenReaderTheUsersStatusInASale() {
         ItemView sale = new ItemView(
                 "evening-1",
-                new ItemView.About("Sale", "An evening", "", Photo.NONE, false),
+                new ItemView.About("Sale", "An evening", "", Photo.NONE, false, true),
                 new ItemView.Price("", "€20 total", 1, "", "", false),
                 ItemView.Clock.of(ItemView.Section.OPEN, -1, false),
                 Badge.OUTBID,

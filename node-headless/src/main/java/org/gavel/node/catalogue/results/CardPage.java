@@ -24,7 +24,7 @@ import org.gavel.protocol.web.WebDirectory;
  *
  * @param cards the number of cards
  * @param codes the number of cards that have a QR code
- * @param notes clauses for the organiser, which say why codes are missing or what to know about them
+ * @param notes clauses for the organiser about the codes and photos; a caller that has no links says why itself
  */
 public record CardPage(String html, int cards, int codes, List<String> notes, ExportFile.Readers readers) {
     public static final String NO_WEB_NODE = "the cards have no QR codes, because no node serves phones; "
@@ -60,12 +60,12 @@ public record CardPage(String html, int cards, int codes, List<String> notes, Ex
                         web,
                         photos::of)
                 .html(eventTitle, sales);
-        String codes = web.map(CardPage::addressNote).orElse(NO_WEB_NODE);
         return new CardPage(
                 html,
                 cards,
                 web.isPresent() ? cards : 0,
-                Stream.concat(Stream.of(codes), photos.note().stream()).toList(),
+                Stream.concat(web.map(CardPage::addressNote).stream(), photos.note().stream())
+                        .toList(),
                 ExportFile.Readers.ANYBODY);
     }
 
@@ -82,7 +82,7 @@ public record CardPage(String html, int cards, int codes, List<String> notes, Ex
             List<PaddleCards.Card> cards,
             Optional<WebLinks> web) {
         if (web.isEmpty()) {
-            return CompletableFuture.completedFuture(withoutCodes(words, eventTitle, cards, NO_WEB_NODE));
+            return CompletableFuture.completedFuture(withoutCodes(words, eventTitle, cards, List.of()));
         }
         return house.addTokens(
                         cards.stream().map(PaddleCards.Card::paddle).distinct().toList())
@@ -91,17 +91,17 @@ public record CardPage(String html, int cards, int codes, List<String> notes, Ex
                     Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
                     if (cause instanceof RefusedException) {
                         return withoutCodes(
-                                words, eventTitle, cards, "the cards have no QR codes: " + cause.getMessage());
+                                words, eventTitle, cards, List.of("the cards have no QR codes: " + cause.getMessage()));
                     }
                     throw new CompletionException(cause);
                 });
     }
 
-    /** Returns paddle cards that have no sign-in codes, for the reason in this clause. */
+    /** Returns paddle cards that have no sign-in codes, with these notes on the reason. */
     public static CardPage withoutCodes(
-            GuestLanguage words, String eventTitle, List<PaddleCards.Card> cards, String why) {
+            GuestLanguage words, String eventTitle, List<PaddleCards.Card> cards, List<String> notes) {
         return new CardPage(
-                PaddleCards.html(words, eventTitle, cards), cards.size(), 0, List.of(why), ExportFile.Readers.OWNER);
+                PaddleCards.html(words, eventTitle, cards), cards.size(), 0, notes, ExportFile.Readers.OWNER);
     }
 
     private static CardPage withCodes(

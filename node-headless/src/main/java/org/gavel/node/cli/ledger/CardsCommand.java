@@ -83,6 +83,9 @@ public final class CardsCommand extends PersonalCommand {
         WebDirectory directory = await(house.webDirectory());
         Optional<WebLinks> web = noCodes ? Optional.empty() : await(WebAddresses.links(directory));
         Set<String> notes = new LinkedHashSet<>();
+        if (web.isEmpty() && !noCodes) {
+            notes.add(CardPage.NO_WEB_NODE);
+        }
         if (lots != null) {
             notes.addAll(
                     save(ledger, lots, "lot card", CardPage.ofLots(directory, ledger, ledger.title(), sales, web)));
@@ -96,9 +99,6 @@ public final class CardsCommand extends PersonalCommand {
                     await(CardPage.ofPaddles(house, words, ledger.title(), cards, web))));
         }
         web.ifPresent(links -> await(PrintedAddress.record(house, links)));
-        if (noCodes) {
-            notes.remove(CardPage.NO_WEB_NODE);
-        }
         notes.forEach(context.lines()::err);
         return ExitCode.DONE;
     }

@@ -38,32 +38,7 @@ class ElectionLinesTest {
 
     private final NodeNameIndex names = new NodeNameIndex();
     private final ElectionLines lines = new ElectionLines(names, ZoneOffset.UTC);
-    private final ElectionAccount account = new ElectionAccount(
-            LAMP,
-            LAMP,
-            2,
-            FJORD,
-            AMBER,
-            1,
-            Cause.ENDED,
-            AT_MS - 1_500,
-            AT_MS,
-            1_500,
-            new Succession.Phases(1_431, 21, 48),
-            new FailoverTime(120, 1_380, 51, 21, 48, false, false),
-            List.of(FJORD, new Uid(3_000)),
-            new ElectionMessages(
-                    Map.of(),
-                    Collections.nCopies(6, ElectionMessage.missing(ElectionMessage.Kind.TOKEN, 2, FJORD, FJORD, AMBER)),
-                    true),
-            1,
-            0,
-            false,
-            false,
-            false,
-            null,
-            null,
-            HigherIds.NONE);
+    private final ElectionAccount account = account(false);
     private final TraceEvent dead = TraceEvent.ofMessage(
             AT_MS - 1_500,
             FJORD,
@@ -82,6 +57,36 @@ class ElectionLinesTest {
         names.learnAuction(LAMP, "lamp-1");
     }
 
+    private static ElectionAccount account(boolean shutDown) {
+        return new ElectionAccount(
+                LAMP,
+                LAMP,
+                2,
+                FJORD,
+                AMBER,
+                1,
+                Cause.ENDED,
+                AT_MS - 1_500,
+                AT_MS,
+                1_500,
+                new Succession.Phases(1_431, 21, 48),
+                new FailoverTime(120, 1_380, 51, 21, 48, false, false),
+                List.of(FJORD, new Uid(3_000)),
+                new ElectionMessages(
+                        Map.of(),
+                        Collections.nCopies(
+                                6, ElectionMessage.missing(ElectionMessage.Kind.TOKEN, 2, FJORD, FJORD, AMBER)),
+                        true),
+                1,
+                0,
+                false,
+                false,
+                shutDown,
+                null,
+                null,
+                HigherIds.NONE);
+    }
+
     @Test
     void shouldPrintAnElectionInOneLineWithItsEventsBelow() {
         assertThat(lines.text(account, List.of(dead), DAY))
@@ -94,6 +99,12 @@ class ElectionLinesTest {
                 .singleElement()
                 .asString()
                 .startsWith("2027-01-15 08:00:01  amber crashed");
+    }
+
+    @Test
+    void shouldSpeakOfNoSuspicionAfterAShutdown() {
+        assertThat(lines.text(account(true), List.of(dead), DAY))
+                .contains("  The phases: notice 51 ms, election 21 ms, promises and log 48 ms.");
     }
 
     @Test

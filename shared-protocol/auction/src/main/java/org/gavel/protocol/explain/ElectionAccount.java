@@ -176,7 +176,7 @@ public record ElectionAccount(
     public String phasesSentence(Names names) {
         List<String> known = new ArrayList<>();
         if (hasSuspicionPhase()) {
-            known.add("suspicion " + time.suspicion());
+            known.add(firstPhase().toLowerCase(Locale.ROOT) + " " + time.suspicion());
         }
         if (!candidates.isEmpty()) {
             known.add("election " + time.election());
@@ -184,7 +184,12 @@ public record ElectionAccount(
         known.add("promises and log " + time.recovery());
         return time.recoveryMs() == Succession.UNKNOWN
                 ? ""
-                : ("The phases: " + String.join(", ", known) + ". " + time.lastHeard(names.node(former))).strip();
+                : ("The phases: " + String.join(", ", known) + ". " + lastHeard(names.node(former))).strip();
+    }
+
+    /** Returns a sentence about the silence before the first suspicion, or an empty string if there was none. */
+    public String lastHeard(String formerName) {
+        return isVoluntary() ? "" : time.lastHeard(formerName);
     }
 
     /** Returns whether any time before the election belongs to the change. */
