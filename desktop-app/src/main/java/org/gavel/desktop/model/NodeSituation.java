@@ -18,6 +18,7 @@ import org.gavel.protocol.wire.InjectedFault;
  *
  * @param auctionId the auction that it served, or an empty string
  * @param group the number of that auction's group
+ * @param faults the faults without their remaining times, so that a situation lasts as long as they do
  */
 public record NodeSituation(
         boolean isManager, String auctionId, long group, boolean isAuctioneer, List<InjectedFault> faults) {
@@ -32,7 +33,7 @@ public record NodeSituation(
                                 .filter(GroupReport::leads)
                                 .isPresent()
                         : Role.of(status.duty()) == Role.ACTIVE,
-                status.faultsAfter(0));
+                status.faultsAfter(0).stream().map(fault -> fault.lasting(0)).toList());
     }
 
     /** Adds the offices of the groups that have elected the node. It may have gone down before it reported them. */

@@ -1,11 +1,14 @@
 package org.gavel.desktop.screens.auctions;
 
+import java.util.List;
 import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.screens.sale.SaleNotification;
+import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.UnconfirmedBids;
 import org.gavel.protocol.text.PlainText;
 
@@ -72,7 +75,7 @@ final class StoredBids {
         UnconfirmedBids stored = awaited;
         awaited = null;
         // A bid without an amount is a maximum, which may count without changing the price.
-        if (stored.amountCents() == null || row.bids() > confirmedBids && row.priceCents() >= stored.amountCents()) {
+        if (stored.amountCents() == null || mayHaveCounted(stored, row, sale)) {
             return Optional.empty();
         }
         String whose = sale.isUser(stored.bidderId())
@@ -85,5 +88,18 @@ final class StoredBids {
                 "A bid on " + row.title() + " was dropped",
                 whose + " was stored but never accepted, so it does not count.",
                 false));
+    }
+
+    /** Returns true if the bid is among those accepted since, or if the app has not seen all of those. */
+    private boolean mayHaveCounted(UnconfirmedBids stored, AuctionRow row, SaleModel sale) {
+        List<ReportedOutcome> since = sale.events().accepted().stream()
+                .map(AuctionEvent::outcome)
+                .filter(outcome -> outcome.isBid() && outcome.bids() > confirmedBids)
+                .toList();
+        return since.size() < row.bids() - confirmedBids
+                ? row.priceCents() >= stored.amountCents()
+                : since.stream()
+                        .anyMatch(
+                                bid -> bid.by().equals(stored.bidderId()) && bid.amountCents() == stored.amountCents());
     }
 }

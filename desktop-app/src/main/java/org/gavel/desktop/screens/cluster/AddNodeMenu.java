@@ -1,12 +1,18 @@
 package org.gavel.desktop.screens.cluster;
 
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.TextField;
 import javafx.scene.control.Tooltip;
+import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.ShortIds;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.Desk;
@@ -26,6 +32,8 @@ final class AddNodeMenu extends MenuButton {
 
     private final Desk desk;
     private final NodeActions actions;
+    /** The IDs chosen for each feed, whose nodes may not be in view yet, or no longer. */
+    private final Map<ClusterFeed, Set<Uid>> chosen = new WeakHashMap<>();
 
     AddNodeMenu(Desk desk, NodeActions actions) {
         super("Add node", new FontIcon(Feather.PLUS));
@@ -54,7 +62,10 @@ final class AddNodeMenu extends MenuButton {
 
     private void start(Function<Collection<Uid>, Uid> choice) {
         try {
-            actions.addNode(choice.apply(taken()));
+            Set<Uid> own = chosen.computeIfAbsent(desk.feed(), feed -> new HashSet<>());
+            Uid uid = choice.apply(Stream.concat(taken().stream(), own.stream()).toList());
+            own.add(uid);
+            actions.addNode(uid);
         } catch (IllegalArgumentException e) {
             desk.notify(Notice.warning("No node was started", e.getMessage()));
         }
@@ -75,7 +86,7 @@ final class AddNodeMenu extends MenuButton {
                 field,
                 this::complaint,
                 typed -> typed.length() >= DIGITS,
-                typed -> start(taken -> ShortIds.parseFree(typed.strip(), taken)));
+                typed -> start(ignored -> ShortIds.parseFree(typed.strip(), taken())));
     }
 
     private String complaint(String typed) {

@@ -89,9 +89,12 @@ final class Results {
             List<Attempt> made = new ArrayList<>();
             String omitted = readInto(made);
             made.addAll(latest);
-            made.subList(0, Math.max(0, made.size() - ATTEMPTS_MAX)).clear();
-            AtomicFile.writePublicDocument(
-                    file, out -> out.write(page(made, student, date).getBytes(StandardCharsets.UTF_8)));
+            int older = Math.max(0, made.size() - ATTEMPTS_MAX);
+            if (older > 0) {
+                made.subList(0, older).clear();
+                omitted += " It omits " + Plurals.count(older, "older attempt") + ".";
+            }
+            AtomicFile.writeDocument(file, page(made, student, date).getBytes(StandardCharsets.UTF_8));
             return Notice.of(
                     "Results saved", "Open " + file + " in a browser to print it, or hand in the file." + omitted);
         };

@@ -101,6 +101,28 @@ class StoredBidsTest {
     }
 
     @Test
+    void shouldReportADroppedBidThatAnotherBidHasSurpassed() {
+        pauseWithBidOf("noa", Auctions.NOA);
+        listeners.get(LAMP).onEvent(Auctions.bid(LAMP, 4, 2_000, Auctions.ME, "mika", 7_000));
+        run(6_000, 7_000, 4);
+        run(20_000, 7_000, 4);
+
+        assertThat(board.notifications())
+                .extracting(SaleNotification::sentence)
+                .containsExactly("The bid of €60 by noa was stored but never accepted, so it does not count.");
+    }
+
+    @Test
+    void shouldNotReportAStoredBidThatMayBeAmongUnseenBids() {
+        pauseWithBidOf("noa", Auctions.NOA);
+        listeners.get(LAMP).onEvent(Auctions.bid(LAMP, 5, 2_000, Auctions.ME, "mika", 7_000));
+        run(6_000, 7_000, 5);
+        run(20_000, 7_000, 5);
+
+        assertThat(board.notifications()).isEmpty();
+    }
+
+    @Test
     void shouldNotReportAStoredBidThatCounts() {
         pauseWithBidOf("noa", Auctions.NOA);
         listeners.get(LAMP).onEvent(Auctions.bid(LAMP, 4, 2_000, Auctions.NOA, "noa", 6_000));

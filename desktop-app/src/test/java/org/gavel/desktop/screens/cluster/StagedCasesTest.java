@@ -82,6 +82,18 @@ class StagedCasesTest {
     }
 
     @Test
+    void shouldChooseAnotherIdWhileTheLastNewNodeIsNotInView() {
+        MenuButton menu = window.find(Ids.START_NODE, MenuButton.class);
+
+        TestWindow.run(() -> {
+            menu.getItems().get(0).fire();
+            menu.getItems().get(0).fire();
+        });
+
+        awaitManager("0600", 6);
+    }
+
+    @Test
     void shouldRefuseATakenIdAndStartATypedOne() {
         choose("typed");
         TestWindow.await("the form", () -> window.find(AddNodeMenu.FIELD, TextField.class) != null);

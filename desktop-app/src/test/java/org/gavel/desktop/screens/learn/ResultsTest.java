@@ -67,7 +67,21 @@ class ResultsTest {
         if (log.getFileSystem().supportedFileAttributeViews().contains("posix")) {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(log)))
                     .isEqualTo("rw-------");
+            assertThat(Files.getPosixFilePermissions(folder.resolve("gavel-results-2026-03-02.html")))
+                    .isEqualTo(Files.getPosixFilePermissions(log));
         }
+    }
+
+    @Test
+    void shouldSayHowManyOldAttemptsThePageOmits(@TempDir Path folder) throws Exception {
+        Path log = folder.resolve(AttemptLog.NAME);
+        startApp(folder).add("First", DAY, ONE);
+        Files.writeString(log, Files.readString(log).repeat(1_002));
+        FakeDesk app = new FakeDesk(null, Optional.of(folder));
+
+        startApp(folder).save(app.desk(), "", DAY);
+
+        assertThat(app.awaitNotice().toString()).contains("It omits 2 older attempts");
     }
 
     @Test
