@@ -28,9 +28,6 @@ public final class RingHealth {
     private final KeptDownNodes keptDown;
     private final long startedMs;
 
-    /** True once this process has known a manager. From then on, failure notices decide who is reachable. */
-    private boolean managerSeen;
-
     RingHealth(NodeContext context, CurrentRing current, LeftoverNodes leftovers) {
         this.context = context;
         this.current = current;
@@ -161,9 +158,9 @@ public final class RingHealth {
                 || context.host().nowMs() - startedMs >= context.settings().heartbeatMs();
     }
 
+    /** Once a node has known a manager, failure notices decide who is reachable. */
     private boolean hasSeenManager() {
-        managerSeen |= current.leader() != null;
-        return managerSeen;
+        return current.ring() != null && current.ring().election().hasHadLeader();
     }
 
     /**

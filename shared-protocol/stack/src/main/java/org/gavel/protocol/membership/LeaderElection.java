@@ -117,6 +117,11 @@ public abstract class LeaderElection {
         return lcr.failures() == 0 && (lcr.isRunning() || preVote.expectsToken());
     }
 
+    /** Returns true if this node has known a leader since it entered the group, even if it knows none now. */
+    public final boolean hasHadLeader() {
+        return !last.uid().isNobody();
+    }
+
     /** Returns the leader as far as this node knows, or null. */
     public final NodeRef leader() {
         return leader.equals(context.self().uid()) ? context.self() : member(leader);
