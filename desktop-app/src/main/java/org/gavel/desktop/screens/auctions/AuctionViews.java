@@ -254,12 +254,21 @@ final class AuctionViews {
             return "Too few of the sale's computers are responding (" + PlainText.line(entry.notice()) + ").";
         }
         if (state == AuctionRow.State.PENDING
-                || entry.row().bids() == 0 && entry.sale().progress().isEmpty()) {
+                || entry.row().bids() == 0
+                        && entry.sale().progress().isEmpty()
+                        && account.filter(AuctionViews::hasLostAuctioneer).isEmpty()) {
             return "The auction is about to start.";
         }
         return state == AuctionRow.State.PAUSED
                         || account.isEmpty() && view.accounts().ring().lacksQuorum()
                 ? "The auction is paused because too few of its computers are responding."
                 : "Another computer is taking over the auction.";
+    }
+
+    /** Returns true if the group has committed entries under an auctioneer that no longer leads it. */
+    private static boolean hasLostAuctioneer(GroupAccount account) {
+        return account.members().stream()
+                .flatMap(member -> member.log().stream())
+                .anyMatch(log -> log.commitIndex() > 0 && (account.leader().isNobody() || log.epoch() > 1));
     }
 }

@@ -158,7 +158,11 @@ final class PageCard {
         boolean last = model.isOver() && !model.canAdvance() && actions.hasNextLesson();
         back.setDisable(!model.canGoBack());
         explore.setDisable(now.state() == State.PREPARING);
-        next.setDisable(!model.canAdvance() && !last);
+        boolean waits = !model.canAdvance() && !last;
+        if (waits && next.getScene() != null && next.getScene().getFocusOwner() == next) {
+            focusPage(); // The focus would otherwise pass to a node, and select it.
+        }
+        next.setDisable(waits);
         String special = last ? "Next lesson" : model.isSolutionNext() ? "Show the solution" : "";
         next.setText(special.isEmpty() ? "Next" : special);
         next.setAccessibleText(special.isEmpty() ? "Next page" : special);

@@ -60,6 +60,26 @@ class LearnScreenTest {
         return window.find(Ids.Learn.PAGE, ScrollPane.class).getAccessibleText();
     }
 
+    /** On the ring, the focus would select a node, which may be the answer. */
+    @Test
+    void shouldKeepTheFocusOnThePageWhenNextLeadsToAQuestion() {
+        try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3))) {
+            TestWindow.run(() -> window.window().open(ScreenId.LEARN));
+            press(window, Ids.Learn.lesson(11));
+            TestWindow.await("the first page", () -> !window.find(Ids.Learn.NEXT, Button.class)
+                    .isDisabled());
+            TestWindow.run(() -> window.find(Ids.Learn.NEXT, Button.class).requestFocus());
+
+            press(window, Ids.Learn.NEXT);
+
+            TestWindow.await("the question", () -> window.find(Ids.Learn.NEXT, Button.class)
+                    .isDisabled());
+            assertThat(TestWindow.call(
+                            () -> window.window().scene().getFocusOwner().getId()))
+                    .isEqualTo(Ids.Learn.PAGE);
+        }
+    }
+
     @Test
     void shouldOpenTheLessonsClusterForStepping() {
         try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3))) {
