@@ -22,6 +22,8 @@ export class Router {
   /** @type {Link} */
   route = {};
   isBusy = false;
+  /** True while a search for a paddle passes through this address, whose stored guest may be somebody else. */
+  isPassing = false;
   #onChange;
   #onSecrets;
 

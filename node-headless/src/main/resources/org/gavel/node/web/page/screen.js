@@ -40,8 +40,8 @@ export class Screen {
     const { checkIn, list, lot, bill } = this.#views;
     const { route } = router;
     const mustCheckIn = !session.guest && (route.view || !checkIn.isPostponed || session.needsJoinCode);
-    const view = mustCheckIn ? checkIn : route.view === "bill" ? bill : route.lot ? lot : list;
-    const isWaiting = mustCheckIn && router.isBusy;
+    const view = mustCheckIn || router.isPassing ? checkIn : route.view === "bill" ? bill : route.lot ? lot : list;
+    const isWaiting = router.isPassing || (mustCheckIn && router.isBusy);
     const place = isWaiting ? "" : view.element.id + (view === lot ? formatLink(route) : "");
     const hasMoved = place !== this.#place;
     if (hasMoved) {

@@ -91,8 +91,10 @@ export async function searchForPaddle(page, name) {
  * @param {Link} link
  */
 async function continueSearch({ servers, session, router }, { home = "", via = "", name, join, lang }) {
+  router.isPassing = true;
   await servers.choose();
-  if (!servers.listed.includes(home)) return;
+  router.isPassing = servers.listed.includes(home);
+  if (!router.isPassing) return;
   const guest = session.guest && (await session.lookUp(session.guest.token));
   const [next, ...rest] = via.split(",").filter((server) => servers.listed.includes(server));
   const link = { ...router.route, join, lang };

@@ -46,7 +46,8 @@ public final class RingMember<S extends Replicated> {
      * @param cluster the name that all nodes of the ring share
      * @param id the node's own ID, which must not be 0
      * @param newState creates the empty state
-     * @param onStopped gets the reason if the node cannot go on, as when its ID is taken; the program should then exit
+     * @param onStopped gets the reason if the node cannot continue, as when its ID is taken; the program should then
+     *     exit
      */
     public RingMember(Host host, String cluster, long id, String name, Supplier<S> newState, RingControl onStopped) {
         if (new Uid(id).isNobody()) {

@@ -1,6 +1,6 @@
 package org.gavel.protocol.context;
 
-/** The stack's interface to the program that runs it, for the cases in which a node cannot go on by itself. */
+/** The stack's interface to the program that runs it, for the cases in which a node cannot continue by itself. */
 public interface RingControl {
     /**
      * Reports, once, that another node runs an incompatible version. This node stays a member and waits for the others.
