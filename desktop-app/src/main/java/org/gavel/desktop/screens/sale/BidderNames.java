@@ -13,6 +13,7 @@ import org.gavel.protocol.text.PlainText;
  * Names the bidders of a sale for the user.
  *
  * @param me the user's bidder ID
+ * @param info the sale, or null while it is unknown
  * @param guests the names of the event's guests by paddle
  */
 public record BidderNames(String me, SaleInfo info, Map<Integer, String> guests) {
@@ -36,8 +37,10 @@ public record BidderNames(String me, SaleInfo info, Map<Integer, String> guests)
      * ID.
      */
     String distinct(String id, String name) {
-        boolean isShared = info.bidders().stream()
-                .anyMatch(other -> other.paddle() == 0 && !other.uid().equals(id) && Names.isSame(other.name(), name));
+        boolean isShared = info != null
+                && info.bidders().stream()
+                        .anyMatch(other ->
+                                other.paddle() == 0 && !other.uid().equals(id) && Names.isSame(other.name(), name));
         return PlainText.line(name) + (isShared ? " (" + Uid.parseHex(id).shortForm() + ")" : "");
     }
 

@@ -97,14 +97,12 @@ class SteppedElectionTest {
             while (!captions.contains("birch is the new manager")) {
                 assertThat(crowned(window)).doesNotContain("birch");
                 assertThat(TestWindow.call(() -> text(window, Ids.LEADER_BADGE)))
-                        .as("the header waits for the ring")
-                        .isNotEqualTo("Manager: birch");
+                        .as("the header shows the present")
+                        .isEqualTo("Manager: birch");
                 captions.add(press(window, KeyCode.PERIOD));
             }
             assertThat(captions).containsSubsequence("birch asks for promises", "amber promises to follow birch");
             assertThat(crowned(window)).containsExactly("birch");
-            TestWindow.await("the header follows the ring", () -> text(window, Ids.LEADER_BADGE)
-                    .equals("Manager: birch"));
             assertThat(press(window, KeyCode.COMMA)).isEqualTo("amber promises to follow birch");
 
             robot.clickOn("#election-skip");
