@@ -148,7 +148,7 @@ final class NodeSample {
                 "send_failed",
                 datagrams.sendFailures(),
                 "stale",
-                links.stale() + links.beyondWindow());
+                links.stale() + links.beyondWindow() + datagrams.shed());
         CounterSnapshot.Builder counter =
                 CounterSnapshot.builder().name("gavel_datagrams_dropped").help("Datagrams dropped, by reason");
         dropped.forEach((reason, count) -> counter.dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()

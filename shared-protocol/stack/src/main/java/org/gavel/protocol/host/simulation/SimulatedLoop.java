@@ -3,6 +3,7 @@ package org.gavel.protocol.host.simulation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.gavel.protocol.host.Backlog;
 import org.gavel.protocol.host.DeadlineHeap;
 import org.gavel.protocol.host.PassTasks;
 import org.gavel.protocol.identity.Address;
@@ -16,6 +17,7 @@ final class SimulatedLoop {
     private final SimulatedHost host;
     private final PassTasks passTasks = new PassTasks();
     private final SocketBuffer socketBuffer = new SocketBuffer(SimulatedHost.SOCKET_BUFFER_BYTES_MAX);
+    private final Backlog backlog = new Backlog();
     private final List<Deadline> overdue = new ArrayList<>();
     private boolean passPending;
     private long pausedUntilNs;
@@ -152,11 +154,16 @@ final class SimulatedLoop {
      */
     private void continueSlowly() {
         unread = (unread < 0 ? socketBuffer.size() : unread) - 1;
+        if (unread >= 0 && backlog.sheds(network.nowNs())) {
+            socketBuffer.clear(); // Discarding takes next to no time.
+            unread = -1;
+        }
         if (unread >= 0) {
             SocketBuffer.Waiting next = socketBuffer.poll();
             host.hear(next.from(), next.bytes());
             return;
         }
+        backlog.onCaughtUp();
         requestIteration();
         runOverdue();
         if (socketBuffer.size() > 0) {

@@ -32,6 +32,8 @@ final class PublicChannel {
         NOTHING,
         /** The datagram was accepted for the protocols. */
         ACCEPTED,
+        /** It was discarded unseen, because the host is too far behind. That is no sign of a flood. */
+        SHED,
         REJECTED
     }
 
@@ -68,11 +70,16 @@ final class PublicChannel {
         return channel;
     }
 
-    /** Reads until the channel is empty or has used its share of this iteration. */
-    void read(Reader reader) {
+    /**
+     * Reads until the channel is empty or has used its share of this iteration.
+     *
+     * @return true if it has read the most datagrams that one iteration allows
+     */
+    boolean read(Reader reader) {
         long rejectedNs = 0;
         long nowNs = clockNs.getAsLong();
-        for (int i = 0; i < Sockets.DATAGRAMS_PER_CHANNEL_MAX && rejectedNs < READ_NS_MAX && channel.isOpen(); i++) {
+        int count = 0;
+        for (; count < Sockets.DATAGRAMS_PER_CHANNEL_MAX && rejectedNs < READ_NS_MAX && channel.isOpen(); count++) {
             ReadResult result = reader.readFrom(this);
             if (result == ReadResult.NOTHING) {
                 break;
@@ -86,6 +93,7 @@ final class PublicChannel {
         if (budget != null) {
             charge(rejectedNs, nowNs);
         }
+        return count == Sockets.DATAGRAMS_PER_CHANNEL_MAX;
     }
 
     private void charge(long rejectedNs, long nowNs) {

@@ -9,7 +9,9 @@ import java.nio.channels.Selector;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.gavel.protocol.host.Backlog;
 import org.gavel.protocol.host.udp.PeerChannels.Peer;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.seal.Door;
@@ -39,6 +41,8 @@ final class Sockets {
     private final Selector selector;
     private final AddressCache cache = new AddressCache();
     private final PeerChannels peers;
+    private final Backlog backlog = new Backlog();
+    private final LongSupplier clockNs;
     private final ByteBuffer out = ByteBuffer.allocateDirect(DATAGRAM_BYTES_MAX);
     private final ByteBuffer in = ByteBuffer.allocateDirect(DATAGRAM_BYTES_MAX);
     private final byte[] inBytes = new byte[DATAGRAM_BYTES_MAX];
@@ -57,15 +61,18 @@ final class Sockets {
     private long notWatched;
     /** The datagram at hand was for the protocols. */
     private boolean letIn;
+    /** Whether this iteration has left datagrams in a channel that had used its share. */
+    private boolean hasUnread;
     private final SendFailures failures;
     private volatile int lastSender;
 
-    Sockets(UdpHostSettings settings, SocketPolicy policy, Selector selector, Sink sink)
+    Sockets(UdpHostSettings settings, SocketPolicy policy, Selector selector, Sink sink, LongSupplier clockNs)
             throws PortUnavailableException {
         this.settings = settings;
         this.policy = policy;
         this.selector = selector;
         this.sink = sink;
+        this.clockNs = clockNs;
         failures = new SendFailures(System.getProperty("os.name"), settings.news());
         peers = new PeerChannels(selector);
         seeds = settings.seeds();
@@ -117,7 +124,7 @@ final class Sockets {
     }
 
     UdpCounters counters() {
-        return new UdpCounters(sent, sentBytes, received, receivedBytes, sendFailures, foreign, crashHints, notWatched, door.refused());
+        return new UdpCounters(sent, sentBytes, received, receivedBytes, sendFailures, foreign, crashHints, notWatched, door.refused(), backlog.shed());
     }
 
     // ---------------------------------------------------------------- sending
@@ -205,14 +212,16 @@ final class Sockets {
         if (key.attachment() instanceof Peer peer) {
             drain(peer);
         } else {
-            ((PublicChannel) key.attachment()).read(strangers);
+            hasUnread |= ((PublicChannel) key.attachment()).read(strangers);
         }
     }
 
     private void drain(Peer peer) {
-        for (int i = 0; i < DATAGRAMS_PER_CHANNEL_MAX && readFrom(peer); i++) {
-            continue;
+        int count = 0;
+        while (count < DATAGRAMS_PER_CHANNEL_MAX && readFrom(peer)) {
+            count++;
         }
+        hasUnread |= count == DATAGRAMS_PER_CHANNEL_MAX;
     }
 
     /** Reads the channels that have rested for long enough: the selector does not tell of them. */
@@ -240,6 +249,9 @@ final class Sockets {
             if (peer.channel().read(in) <= 0) {
                 return false;
             }
+            if (backlog.sheds(clockNs.getAsLong())) {
+                return true;
+            }
             letIn = false;
             deliver(peer.address());
             peer.received(letIn);
@@ -262,6 +274,9 @@ final class Sockets {
         }
         if (source == null) {
             return PublicChannel.ReadResult.NOTHING;
+        }
+        if (backlog.sheds(clockNs.getAsLong())) {
+            return PublicChannel.ReadResult.SHED;
         }
         if (CrashProbe.isIn(in)) {
             return PublicChannel.ReadResult.REJECTED;
@@ -377,6 +392,10 @@ final class Sockets {
     void endPass(long nowNs) {
         peers.evictSilent(nowNs);
         peers.closeUnwanted(peerReader);
+        if (!hasUnread) {
+            backlog.onCaughtUp();
+        }
+        hasUnread = false;
     }
 
     void close() {

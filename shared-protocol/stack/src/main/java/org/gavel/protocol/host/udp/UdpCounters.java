@@ -12,6 +12,7 @@ package org.gavel.protocol.host.udp;
  * @param crashHints    'port unreachable' reports
  * @param notWatched    peers that could not be watched: too many, or without a route
  * @param refused       datagrams that this cluster's seal kept out
+ * @param shed          datagrams that were discarded because the host was too far behind
  */
 public record UdpCounters(long sent, long sentBytes, long received, long receivedBytes, long sendFailures, long foreign,
-                          long crashHints, long notWatched, long refused) { }
+                          long crashHints, long notWatched, long refused, long shed) { }

@@ -50,7 +50,7 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
         loop = new HostLoop(selector, settings.onFailure());
         firstNumber = lasting == null ? 0 : lasting.firstNumber();
         store = lasting == null ? new MemoryStore(new MemoryStore.Disk(), loop.passTasks()::addCompletion) : lasting.source().open(this);
-        this.sockets = new Sockets(settings, policy, selector, new FromSockets());
+        this.sockets = new Sockets(settings, policy, selector, new FromSockets(), System::nanoTime);
     }
 
     /**
