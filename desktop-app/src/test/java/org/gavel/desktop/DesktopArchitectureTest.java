@@ -65,6 +65,7 @@ class DesktopArchitectureTest {
         Map.entry("catalogue.merge", List.of("screens.sale..")),
         Map.entry("catalogue.pictures", List.of("screens.sale..", "screens.bidform", "screens.overview")),
         Map.entry("catalogue.results", List.of("screens.ledger", "shell.snapshot")),
+        Map.entry("runtime.cache", List.of("feed", "launch")),
         Map.entry("runtime.launcher", List.of("", "feed", "launch", "shell", "screens.cluster")),
         Map.entry("runtime.supervisor", List.of("feed", "shell", "screens.cluster")),
         Map.entry("text.language", List.of("screens.sale..", "screens.ledger")),
@@ -198,14 +199,10 @@ class DesktopArchitectureTest {
         classes().that().haveSimpleName("GavelDesktop").should().notBeAssignableTo(javafx.application.Application.class).check(WINDOW);
     }
 
-    /**
-     * Windows refuses a rename or a deletion while a virus scanner has the file open, and only FileNames retries. The launcher's cache is exempt: it must
-     * load no further class once its jar may have been replaced, and a later start removes what it leaves behind.
-     */
+    /** Windows refuses a rename or a deletion while a virus scanner has the file open, and only FileNames retries. */
     @Test
     void shouldRenameAndDeleteFilesThroughFileNames() {
-        noClasses().that().haveNameNotMatching(".*\\.(CachedCopy|LockedFolder)")
-            .should().callMethod(Files.class, "move", Path.class, Path.class, CopyOption[].class)
+        noClasses().should().callMethod(Files.class, "move", Path.class, Path.class, CopyOption[].class)
             .orShould().callMethod(Files.class, "delete", Path.class).orShould().callMethod(Files.class, "deleteIfExists", Path.class).check(WINDOW);
     }
 }

@@ -245,10 +245,13 @@ class ArchitectureTest {
         }
     }
 
-    /** Windows refuses a rename or a deletion while a virus scanner has the file open, and only FileNames retries. */
+    /**
+     * Windows refuses a rename or a deletion while a virus scanner has the file open, and only FileNames retries. The launcher's cache is exempt: it must
+     * load no further class once its jar may have been replaced, and a later start removes what it leaves behind.
+     */
     @Test
     void shouldRenameAndDeleteFilesInOnePlace() {
-        noClasses().that().doNotHaveSimpleName("FileNames").and().doNotHaveSimpleName("Fsync").should()
+        noClasses().that().haveNameNotMatching(".*\\.(FileNames|Fsync|CachedCopy|LockedFolder)").should()
                 .callMethodWhere(describe("Files.move, delete or deleteIfExists",
                         call -> Set.of("move", "delete", "deleteIfExists").stream().anyMatch(name -> calls(call.getTarget(), "java.nio.file.Files", name))))
                 .check(CLASSES);

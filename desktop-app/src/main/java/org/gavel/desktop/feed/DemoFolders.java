@@ -3,6 +3,7 @@ package org.gavel.desktop.feed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.gavel.node.runtime.cache.LockedFolder;
 import org.gavel.protocol.identity.Uid;
 
 /** The data folders of the demo's nodes. They share one parent folder, which is deleted when the app closes. */

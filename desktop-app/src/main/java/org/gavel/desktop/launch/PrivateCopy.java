@@ -1,11 +1,9 @@
 package org.gavel.desktop.launch;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
-import org.gavel.desktop.feed.LockedFolder;
+import org.gavel.node.runtime.cache.LockedFolder;
 
 /**
  * A copy of the program's jar in a temporary folder, with this machine's native libraries beside it.
@@ -14,21 +12,13 @@ import org.gavel.desktop.feed.LockedFolder;
  * also keeps JavaFX from parsing the original folder's name, which fails if the name ends in an exclamation mark.
  */
 final class PrivateCopy implements AutoCloseable {
-    static final String JAR = "gavel-desktop.jar";
-
+    private static final String JAR = "gavel-desktop.jar";
     private static final String PREFIX = "gavel-window-";
 
     private final LockedFolder folder;
 
     private PrivateCopy(LockedFolder folder) {
         this.folder = folder;
-    }
-
-    /** Returns the single jar that the program runs from, or empty if it runs from a developer's class path. */
-    static Optional<Path> ownJar(String classPath) {
-        return classPath.contains(File.pathSeparator) || !classPath.endsWith(".jar")
-                ? Optional.empty()
-                : Optional.of(Path.of(classPath));
     }
 
     /**
@@ -41,17 +31,12 @@ final class PrivateCopy implements AutoCloseable {
     static PrivateCopy of(Path jar, Path temporary, String platform) throws IOException {
         PrivateCopy copy = new PrivateCopy(LockedFolder.create(temporary, PREFIX));
         try {
-            fill(copy.folder.path(), jar, platform);
+            Natives.unpack(Files.copy(jar, copy.jar()), platform, copy.folder.path());
             return copy;
         } catch (IOException e) {
             copy.close();
             throw e;
         }
-    }
-
-    /** Puts the jar and its native libraries into a folder. */
-    static void fill(Path folder, Path jar, String platform) throws IOException {
-        Natives.unpack(Files.copy(jar, folder.resolve(JAR)), platform, folder);
     }
 
     Path jar() {

@@ -19,16 +19,6 @@ final class QuietShutdown {
         });
     }
 
-    /** Adds a shutdown hook, or returns false if the JVM is already shutting down. */
-    static boolean addHook(Thread hook) {
-        try {
-            Runtime.getRuntime().addShutdownHook(hook);
-            return true;
-        } catch (IllegalStateException e) {
-            return false;
-        }
-    }
-
     /** Asks the JVM, because a hook of our own that sets a flag could run later than JavaFX's. */
     private static boolean isShuttingDown() {
         try {

@@ -9,12 +9,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javafx.application.Platform;
-import org.gavel.desktop.launch.ClassArchives.Kind;
+import org.gavel.node.runtime.cache.CachedCopy;
+import org.gavel.node.runtime.cache.ClassArchives;
+import org.gavel.node.runtime.cache.ClassArchives.Kind;
+import org.gavel.node.runtime.cache.ShutdownHooks;
 import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.text.FileTrouble;
-import org.gavel.node.text.SystemText;
-import org.gavel.protocol.web.Computer;
 
 /**
  * Restarts the program in a second JVM and waits for it, because a jar cannot set JVM options but a command line can.
@@ -30,6 +31,7 @@ public final class SecondProcess {
     /** This property is set only in the second process. It holds the class path of the first, encoded. */
     private static final String ORIGINAL = "gavel.original";
 
+    private static final String CACHE = "app";
     private static final String ASCII = "ANSI_X3.4-1968";
     /** The process exits anyway if JavaFX has not shut down within this time. */
     private static final long END_MS = 5_000;
@@ -48,7 +50,7 @@ public final class SecondProcess {
     public static boolean isWanted() {
         return System.getProperty(ORIGINAL) == null
                 && (!JvmFlags.limitsHeap(JvmFlags.given())
-                        || PrivateCopy.ownJar(JvmLauncher.current().classPath()).isPresent());
+                        || CachedCopy.ownJar(JvmLauncher.current().classPath()).isPresent());
     }
 
     /**
@@ -59,7 +61,7 @@ public final class SecondProcess {
      */
     public static int run(Class<?> main, List<String> arguments) throws IOException {
         String classPath = JvmLauncher.current().classPath();
-        Optional<Path> jar = PrivateCopy.ownJar(classPath);
+        Optional<Path> jar = CachedCopy.ownJar(classPath);
         Optional<CachedCopy> cached = jar.flatMap(SecondProcess::cached);
         Optional<PrivateCopy> temporary = cached.isPresent() ? Optional.empty() : jar.flatMap(SecondProcess::copy);
         try {
@@ -81,7 +83,7 @@ public final class SecondProcess {
 
     private static int runCached(Class<?> main, CachedCopy copy, List<String> arguments)
             throws IOException, InterruptedException {
-        try (ClassArchives archives = new ClassArchives(copy, JvmFlags.given())) {
+        try (ClassArchives archives = new ClassArchives(copy, JvmFlags.given(), Kind.NODE, Kind.WINDOW)) {
             List<String> nodeFlags = new ArrayList<>(archives.flags(Kind.NODE));
             nodeFlags.add(JvmFlags.PRIVATE_JAR);
             List<String> flags = new ArrayList<>(archives.flags(Kind.WINDOW));
@@ -89,7 +91,7 @@ public final class SecondProcess {
             Process second = start(main, copy.jar().toString(), flags, arguments);
             try {
                 copy.keep();
-                archives.makeWhileRunning(second);
+                archives.makeUntil(second.onExit());
             } catch (IOException e) {
                 // The cache only saves time, and the next start tries again.
             }
@@ -98,8 +100,12 @@ public final class SecondProcess {
     }
 
     private static Optional<CachedCopy> cached(Path jar) {
-        Path cache = CachedCopy.cacheFolder(SystemText.environment(), Computer.Platform.current(), SystemText.home());
-        return CachedCopy.open(jar, cache, Natives.platform());
+        return CachedCopy.open(jar, CachedCopy.cacheFolder(CACHE), (copy, folder) -> {
+            if (!folder.allowsPrograms()) {
+                throw new IOException("native libraries cannot be loaded from " + folder.path());
+            }
+            Natives.unpack(copy, Natives.platform(), folder.path());
+        });
     }
 
     private static Optional<PrivateCopy> copy(Path jar) {
@@ -173,9 +179,9 @@ public final class SecondProcess {
     /** Waits until the first process has exited, and then ends this one. */
     static void exitAfterLauncher() {
         awaitEndOfInput();
-        Runnable removeCopy = () ->
-                PrivateCopy.ownJar(JvmLauncher.current().classPath()).ifPresent(PrivateCopy::removeCopyContaining);
-        if (!QuietShutdown.addHook(new Thread(removeCopy, "remove-copy"))) {
+        Runnable removeCopy =
+                () -> CachedCopy.ownJar(JvmLauncher.current().classPath()).ifPresent(PrivateCopy::removeCopyContaining);
+        if (!ShutdownHooks.add(new Thread(removeCopy, "remove-copy"))) {
             removeCopy.run(); // The signal has reached both processes, so this one is already exiting.
             return;
         }

@@ -2,7 +2,6 @@ package org.gavel.desktop.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -80,14 +79,6 @@ class PrivateCopyTest {
         PrivateCopy.of(jar, temporary, "linux-amd64").close();
 
         assertThat(folders()).containsExactlyInAnyOrder(young, other);
-    }
-
-    @Test
-    void shouldCopyOnlyWhenRunFromASingleJar() {
-        assertThat(PrivateCopy.ownJar("lib/gavel-desktop.jar")).contains(Path.of("lib", "gavel-desktop.jar"));
-        assertThat(PrivateCopy.ownJar("target/classes")).isEmpty();
-        assertThat(PrivateCopy.ownJar("target/classes" + File.pathSeparator + "gson.jar"))
-                .isEmpty();
     }
 
     @Test

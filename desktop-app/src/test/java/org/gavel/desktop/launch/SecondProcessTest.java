@@ -54,7 +54,6 @@ class SecondProcessTest {
     @Test
     void shouldPermitWhatJavaFxNeedsOnNewerJava() {
         assertThat(flags(List.of(), 21)).noneMatch(flag -> flag.contains("unsafe") || flag.contains("Unrecognized"));
-        assertThat(flags(List.of(), 25))
-                .contains("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
+        assertThat(flags(List.of(), 25)).contains("--sun-misc-unsafe-memory-access=allow");
     }
 }

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.gavel.node.catalogue.postgres.DatabaseUrl;
 import org.gavel.node.cli.admin.ConfigCommand;
 import org.gavel.node.cli.command.ClientCommand;
@@ -27,6 +28,7 @@ import org.gavel.node.cli.shell.WaitCommand;
 import org.gavel.node.client.identity.AccountFolders;
 import org.gavel.node.client.identity.IdentityException;
 import org.gavel.node.event.EventException;
+import org.gavel.node.runtime.cache.CachedCommand;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.launcher.ProgramInMemory;
 import org.gavel.node.runtime.launcher.QuickStart;
@@ -60,13 +62,18 @@ public final class GavelNode {
     /** A node keeps these libraries in memory only if it has the option that uses them. */
     private static final Map<String, String> NEEDED_BY_OPTION = Map.of("catalogue", "org/postgresql/", "web", "org/eclipse/jetty/");
 
-    private static final List<String> BRIEF = List.of("status", "list", "start", "bid", "leave");
-
     private GavelNode() { }
 
     public static void main(String[] args) {
         QuickStart.configure();
-        if (isBrief(args) || !ProgramInMemory.run(GavelNode.class, args, () -> neededEntries(args))) {
+        RunLength length = RunLength.of(meant(args));
+        if (length != RunLength.LONG) {
+            OptionalInt exitCode = CachedCommand.run(args, length == RunLength.ONE_REQUEST);
+            if (exitCode.isPresent()) {
+                System.exit(exitCode.getAsInt());
+            }
+        }
+        if (length == RunLength.ONE_REQUEST || length == RunLength.INSTANT || !ProgramInMemory.run(GavelNode.class, args, () -> neededEntries(args))) {
             StandardStream.install();
             CommandContext context = Surroundings.ofProcess();
             AccountFolders.settingsWarning(context.environment(), Computer.Platform.current()).ifPresent(context.lines()::err);
@@ -116,11 +123,6 @@ public final class GavelNode {
             meant[0] = OTHER_WORDS.getOrDefault(meant[0].toLowerCase(Locale.ROOT), meant[0]);
         }
         return meant;
-    }
-
-    /** These commands usually end within a moment, so they do not guard against a new jar by reading this one into memory. */
-    private static boolean isBrief(String... args) {
-        return args.length > 0 && BRIEF.contains(args[0]) && !String.join(" ", args).toLowerCase(Locale.ROOT).contains("--watch");
     }
 
     private static boolean isNode(String... args) {

@@ -164,24 +164,32 @@ enum Subcommand {
         return summary;
     }
 
-    /** Returns the commands that a run with these arguments needs. The help and a mistaken first word need all. */
-    static List<Subcommand> neededFor(String... args) {
+    /** Returns the command that the first argument names, or null. */
+    static Subcommand named(String... args) {
         for (Subcommand command : values()) {
-            if (args.length > 0
-                    && command.word().equalsIgnoreCase(args[0])
-                    && command != HELP
-                    && command != COMPLETION) {
-                return List.of(command);
+            if (args.length > 0 && command.word().equalsIgnoreCase(args[0])) {
+                return command;
             }
         }
-        return List.of(values());
+        return null;
+    }
+
+    /** Returns the commands that a run with these arguments needs. The help and a mistaken first word need all. */
+    static List<Subcommand> neededFor(String... args) {
+        if (args.length == 1 && (args[0].equalsIgnoreCase("--version") || args[0].equalsIgnoreCase("-V"))) {
+            return List.of();
+        }
+        Subcommand command = named(args);
+        return command == null || command == HELP || command == COMPLETION ? List.of(values()) : List.of(command);
     }
 
     /** Returns the commands that the client's shell shares with the program. */
     static List<Subcommand> inShell() {
-        return Stream.of(values())
-                .filter(command -> command.place == Place.ALSO_IN_SHELL)
-                .toList();
+        return Stream.of(values()).filter(Subcommand::isInShell).toList();
+    }
+
+    boolean isInShell() {
+        return place == Place.ALSO_IN_SHELL;
     }
 
     /** Returns the word that selects this command. */

@@ -139,9 +139,6 @@ public final class NodeProcess {
 
     /** The directory is null if the node stores nothing. */
     private Exit run(StartingItems items, NodeIdentity identity, NodeDataDirectory directory) {
-        if (warmsUpFirst) {
-            WarmUp.playNow(); // The port is still closed, so peers do not wait for this node meanwhile.
-        }
         try (UdpHost host = openHost(directory);
                 NodeMetrics metrics = openMetrics();
                 StoreWorkers database = openDatabase(host);
@@ -165,6 +162,9 @@ public final class NodeProcess {
             }
             output.onReady(identity.uid(), host.address());
             host.execute(() -> watchSending(host, false));
+            if (warmsUpFirst) {
+                warmUp(WarmUp::playNow);
+            }
             if (config.reporting().status()) {
                 reportStart(settings.name(), host.address(), metrics, resumes);
             }
@@ -180,6 +180,12 @@ public final class NodeProcess {
             Thread.currentThread().interrupt();
             return Exit.STOPPED;
         }
+    }
+
+    private static void warmUp(Runnable play) {
+        Thread thread = new Thread(play, "node-warm-up");
+        thread.setDaemon(true);
+        thread.start();
     }
 
     private void watchSending(UdpHost host, boolean couldNotSend) {
@@ -437,9 +443,7 @@ public final class NodeProcess {
         public void onReplicaAssigned() {
             if (!warmsUpFirst && !warmUpStarted) {
                 warmUpStarted = true;
-                Thread thread = new Thread(WarmUp::playWhenIdle, "node-warm-up");
-                thread.setDaemon(true);
-                thread.start();
+                warmUp(WarmUp::playWhenIdle);
             }
         }
 

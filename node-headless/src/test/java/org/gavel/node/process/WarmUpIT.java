@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Callable;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.NodeProcesses;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,7 +24,7 @@ class WarmUpIT {
         "-XX:TieredStopAtLevel=1, true, false",
         "-XX:TieredStopAtLevel=1, false, false"
     })
-    void shouldWarmUpBeforeItIsReadyUnlessItHasOnlyTheQuickCompiler(String flag, boolean launcherTells, boolean warmsUp)
+    void shouldWarmUpAtItsStartUnlessItHasOnlyTheQuickCompiler(String flag, boolean launcherTells, boolean warmsUp)
             throws Exception {
         String port = String.valueOf(NodeProcesses.freePort());
         ProcessBuilder prepared = JvmLauncher.of(System.getProperty("gavel.nodeJar"))
@@ -35,8 +37,10 @@ class WarmUpIT {
         Process node = prepared.start();
         try {
             assertThat(node.inputReader().readLine()).startsWith("ready ");
-            String classes = Files.readString(folder.resolve("classes.log"));
-            assertThat(classes.contains(".auction.Auctioneer ")).isEqualTo(warmsUp);
+            Callable<String> classes = () -> Files.readString(folder.resolve("classes.log"));
+            String awaited = warmsUp ? ".auction.Auctioneer " : ".membership.ManagerRole ";
+            Eventually.USUALLY.holds(awaited + "is loaded", () -> classes.call().contains(awaited));
+            assertThat(classes.call().contains(".warmup.WarmUp ")).isEqualTo(warmsUp);
         } finally {
             node.destroyForcibly().waitFor();
         }

@@ -1,5 +1,6 @@
 package org.gavel.node.cli.admin;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,6 +29,7 @@ import org.gavel.node.runtime.supervisor.Downtime;
 import org.gavel.node.runtime.supervisor.NodeSupervisor;
 import org.gavel.node.runtime.supervisor.RepeatedCommand;
 import org.gavel.node.runtime.supervisor.RestartPolicy;
+import org.gavel.node.runtime.supervisor.WaitingNodes;
 import org.gavel.node.text.BoundedCommand;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.host.udp.Wsl;
@@ -72,6 +74,9 @@ public final class NodeCommand extends BoundedCommand {
 
     @Option(names = RepeatedCommand.UNATTENDED_OPTION, hidden = true, description = "no person has started this node, so an edited file of items does not stop it")
     boolean unattended;
+
+    @Option(names = RepeatedCommand.TURN_OPTION, hidden = true, description = "wait for a line on standard input before opening any folder or port")
+    boolean awaitsTurn;
 
     @Option(names = "--open", description = "run on a network without a passphrase: anybody there can then bid under any name, read the guests' "
             + "contact details and change bills")
@@ -158,7 +163,7 @@ public final class NodeCommand extends BoundedCommand {
     CommandContext context;
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws InterruptedException, IOException {
         validate();
         // This comes before any child starts, so that a URL with a password is not repeated on its command line.
         PostgresConnector database = catalogue == null ? null : databaseOptions.database(catalogue, context.environment());
@@ -169,11 +174,15 @@ public final class NodeCommand extends BoundedCommand {
             // The log is not set up before its first use.
             System.setProperty(LogSetup.LEVEL, "INFO");
         }
-        if (web != null) {
+        if (web != null || nodeNumber == null) {
             SmallHeap.keep();
         }
         try {
-            return switch (new NodeProcess(config(database), new Printer(context.lines(), eventTitle != null, nodeNumber != null)).run()) {
+            NodeProcess process = new NodeProcess(config(database), new Printer(context.lines(), eventTitle != null, nodeNumber != null));
+            if (awaitsTurn && context.in().read() < 0) {
+                return ExitCode.DONE;
+            }
+            return switch (process.run()) {
                 case STOPPED -> ExitCode.DONE;
                 case REFUSED, OTHER_ITEMS -> ExitCode.REFUSED;
                 case STORAGE_FAILED -> ExitCode.USAGE;
@@ -187,14 +196,15 @@ public final class NodeCommand extends BoundedCommand {
     private int superviseNodes() throws InterruptedException {
         List<String> typed = spec.root().commandLine().getParseResult().originalArgs();
         String passphrase = cluster.readsStandardInput() ? StandardInput.readLine(context.in()) : null;
-        NodeSupervisor supervisor = new NodeSupervisor(new RepeatedCommand(typed.subList(1, typed.size()), passphrase, isUnattended()),
-                RestartPolicy.AFTER_CRASH, (number, line) -> context.lines().out(line), context.lines()::err);
-        supervisor.listenForRestarts(new RestartListener(cluster, passphrase));
-        Runtime.getRuntime().addShutdownHook(new Thread(supervisor::stop, "stop-nodes"));
-        if (exitWithParent) {
-            supervisor.stopAtEndOf(context.in());
+        try (WaitingNodes starter = new WaitingNodes(new RepeatedCommand(typed.subList(1, typed.size()), passphrase, isUnattended()), nodes)) {
+            NodeSupervisor supervisor = new NodeSupervisor(starter, RestartPolicy.AFTER_CRASH, (number, line) -> context.lines().out(line), context.lines()::err);
+            supervisor.listenForRestarts(new RestartListener(cluster, passphrase));
+            Runtime.getRuntime().addShutdownHook(new Thread(supervisor::stop, "stop-nodes"));
+            if (exitWithParent) {
+                supervisor.stopAtEndOf(context.in());
+            }
+            return supervisor.run(nodes);
         }
-        return supervisor.run(nodes);
     }
 
     private void validate() {

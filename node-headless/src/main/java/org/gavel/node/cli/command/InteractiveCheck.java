@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.gavel.node.runtime.cache.CachedCommand;
 import org.gavel.protocol.web.Computer;
 
 /**
@@ -16,7 +17,7 @@ final class InteractiveCheck {
 
     /** Assumes a person where the system has no process groups, as on Windows. */
     static boolean isByHand() {
-        long pid = ProcessHandle.current().pid();
+        long pid = CachedCommand.startedPid();
         try {
             Path stat = Path.of("/proc/self/stat");
             return Files.exists(stat)

@@ -31,7 +31,7 @@ public final class Surroundings {
 
     private static AuctionHouse open(ClientOptions options) {
         Uid bidder = bidder(options, IdentityFile.ofPerson(SystemText.environment(), Computer.Platform.current(), SystemText.home()));
-        ClientSettings settings = ClientSettings.defaults(options.cluster.cluster(), bidder, options.as()).withTimeoutMs(options.timeoutMs);
+        ClientSettings settings = options.settings(bidder);
         try {
             HistoryRecorder recorder = options.history == null ? null : HistoryFile.append(options.history, options.as());
             GavelClient client = GavelClient.open(bind(options.cluster), options.cluster.port(), options.cluster.peers(), settings,

@@ -3,7 +3,9 @@ package org.gavel.node.cli.options;
 import java.nio.file.Path;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.protocol.client.ClientSettings;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Names;
+import picocli.CommandLine.IDefaultValueProvider;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -25,7 +27,7 @@ public final class ClientOptions {
     public boolean json;
 
     @Option(names = "--timeout", paramLabel = "TIME", converter = DurationConverter.class, preprocessor = DurationConverter.class, defaultValue = ClientSettings.TIMEOUT_MS / 1_000 + "s",
-            description = "how long to wait for an answer, such as 5s (default: ${DEFAULT-VALUE})")
+            description = "how long to wait for the cluster and its answer (default: ${DEFAULT-VALUE}, but " + ClientSettings.DISCOVERY_MS / 1_000 + "s if no node is found)")
     public long timeoutMs;
 
     @Option(names = "--history", paramLabel = "FILE",
@@ -39,6 +41,22 @@ public final class ClientOptions {
             typed = name;
         } catch (IllegalArgumentException e) {
             throw new ParameterException(command.commandLine(), "--as: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns the client's settings. Unless the user has chosen a timeout, a search without any answer ends early. */
+    public ClientSettings settings(Uid bidder) {
+        ClientSettings defaults = ClientSettings.defaults(cluster.cluster(), bidder, as);
+        boolean isChosen = command.commandLine().getParseResult().hasMatchedOption("--timeout") || isSetting("--timeout");
+        return isChosen ? defaults.withTimeoutMs(timeoutMs) : defaults;
+    }
+
+    private boolean isSetting(String option) {
+        IDefaultValueProvider settings = command.defaultValueProvider();
+        try {
+            return settings != null && settings.defaultValue(command.findOption(option)) != null;
+        } catch (Exception e) {
+            throw new IllegalStateException("the settings were read before, and cannot fail now", e);
         }
     }
 

@@ -4,7 +4,6 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -76,7 +75,7 @@ public final class Tables {
 
     private static String heard(NodeInfo node) {
         return node.isMissing() ? "missing" : node.lastHeardMs() < 0 ? node.auctionId() == null ? UNHEARD : "by auctioneer"
-                : String.format(Locale.ROOT, "%d.%d s ago", node.lastHeardMs() / 1_000, node.lastHeardMs() / 100 % 10);
+                : node.lastHeardMs() / 1_000 + "." + node.lastHeardMs() / 100 % 10 + " s ago";
     }
 
     private static Map<String, String> names(List<NodeInfo> nodes) {

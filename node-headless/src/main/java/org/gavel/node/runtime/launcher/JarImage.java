@@ -2,6 +2,7 @@ package org.gavel.node.runtime.launcher;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,7 +16,7 @@ import java.util.zip.ZipException;
  * Holds a jar's entries in memory, still compressed. The JDK's classes read jars only from files, and read each entry
  * only on demand. The layout follows PKWARE's APPNOTE, sections 4.3.7, 4.3.12 and 4.3.16.
  */
-final class JarImage {
+public final class JarImage {
     private static final int LOCAL_SIGNATURE = 0x04034b50;
     private static final int LOCAL_BYTES = 30;
     private static final int CENTRAL_SIGNATURE = 0x02014b50;
@@ -54,25 +55,41 @@ final class JarImage {
         }
     }
 
-    private void readAll(FileWindow jar, Predicate<String> wanted) throws IOException {
-        ByteBuffer end = jar.at(
-                jar.size() - END_BYTES, END_BYTES); // the format allows a trailing comment, but no build writes one
-        int count = unsignedShort(end, 10);
-        if (end.getInt(0) != END_SIGNATURE || count == ZIP64_MARKER) {
+    /**
+     * Reads a jar's directory, which describes all its entries.
+     *
+     * @throws IOException if the file cannot be read or is not an ordinary jar
+     */
+    public static byte[] directory(Path file) throws IOException {
+        try (FileWindow jar = new FileWindow(file)) {
+            return directory(jar);
+        }
+    }
+
+    private static byte[] directory(FileWindow jar) throws IOException {
+        // The format allows a trailing comment, but no build writes one.
+        ByteBuffer end = jar.at(jar.size() - END_BYTES, END_BYTES);
+        if (end.getInt(0) != END_SIGNATURE || unsignedShort(end, 10) == ZIP64_MARKER) {
             throw new ZipException("not an ordinary jar");
         }
-        int directoryBytes = end.getInt(12);
-        byte[] copy = new byte[directoryBytes];
-        ByteBuffer directory = ByteBuffer.wrap(copy).order(end.order()).put(jar.at(end.getInt(16), directoryBytes));
+        ByteBuffer directory = jar.at(end.getInt(16), end.getInt(12));
+        byte[] copy = new byte[directory.remaining()];
+        directory.get(copy);
+        return copy;
+    }
+
+    private void readAll(FileWindow jar, Predicate<String> wanted) throws IOException {
+        byte[] copy = directory(jar);
+        ByteBuffer directory = ByteBuffer.wrap(copy).order(ByteOrder.LITTLE_ENDIAN);
         int at = 0;
-        for (int i = 0; i < count; i++) {
+        while (at < copy.length) {
             if (directory.getInt(at) != CENTRAL_SIGNATURE) {
                 throw new ZipException("the jar's directory is damaged");
             }
             int nameBytes = unsignedShort(directory, at + 28);
             String name = new String(copy, at + CENTRAL_BYTES, nameBytes, StandardCharsets.UTF_8);
             if (!name.endsWith("/") && wanted.test(name)) {
-                add(name, directory.slice(at, CENTRAL_BYTES).order(end.order()), jar);
+                add(name, directory.slice(at, CENTRAL_BYTES).order(directory.order()), jar);
             }
             at += CENTRAL_BYTES + nameBytes + unsignedShort(directory, at + 30) + unsignedShort(directory, at + 32);
         }

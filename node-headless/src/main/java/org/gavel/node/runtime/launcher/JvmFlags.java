@@ -4,10 +4,13 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
-/** The JVM options of each kind of process, and the rules by which they give way to the user's own. */
+/**
+ * The JVM options of each kind of process, and the rules by which they give way to the user's own. The rules that every
+ * command passes through are plain loops, because streams and patterns take 30 ms at their first use.
+ */
 public final class JvmFlags {
     /** Java would wake 20 times a second to update the counters that jstat reads. */
     private static final String NO_COUNTERS = "-XX:-UsePerfData";
@@ -20,9 +23,7 @@ public final class JvmFlags {
             List.of("-Xms64m", "-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto", NO_COUNTERS);
 
     /** A demo's nodes start together and have little to do, so they do not compile code that runs only at the start. */
-    public static final List<String> DEMO_NODE = Stream.concat(
-                    SMALL_FOOTPRINT.stream(), Stream.of("-XX:CompileThresholdScaling=4"))
-            .toList();
+    public static final List<String> DEMO_NODE = joined(SMALL_FOOTPRINT, "-XX:CompileThresholdScaling=4");
 
     /**
      * For the nodes of {@code node --nodes} and {@code bench}. Java's defaults let a node's memory grow with the
@@ -31,6 +32,12 @@ public final class JvmFlags {
      */
     public static final List<String> NODE =
             List.of("-Xms64m", "-XX:MaxNewSize=20m", "-XX:+UseSerialGC", "-XX:MetaspaceSize=96m", NO_COUNTERS);
+
+    /**
+     * A short command ends before the optimising compiler could repay its work. It keeps Java's collector, with which
+     * alone Java 17 uses the objects in a class archive.
+     */
+    public static final List<String> COMMAND = List.of("-XX:TieredStopAtLevel=1", NO_COUNTERS);
 
     /** For an event's background service. It does little, and nobody waits for it during a collection. */
     public static final List<String> EVENT_SERVICE = List.of(
@@ -74,9 +81,14 @@ public final class JvmFlags {
     private static final String HEAP_LIMIT = "-(Xmx|XX:MaxRAM|XX:MaxHeapSize).*";
     private static final String TUNING =
             "-Xm[snx].*|-XX:(Initial|Min|Max)?(RAM|Heap|New|Metaspace|Tiered).*|-XX:\\+Use\\w+GC";
-    private static final List<String> CHOICES = List.of("-XX:\\+Use\\w+GC", HIGHEST_COMPILER + ".*");
 
     private JvmFlags() {}
+
+    private static List<String> joined(List<String> flags, String further) {
+        List<String> all = new ArrayList<>(flags);
+        all.add(further);
+        return List.copyOf(all);
+    }
 
     /**
      * Returns the options of the desktop app. Its heap grows only with its live data, which depends on the size of the
@@ -101,7 +113,32 @@ public final class JvmFlags {
 
     /** Returns the options of this JVM, from its command line and its environment. */
     public static List<String> given() {
+        // Java's management classes take 40 ms to load, and the usual 'java -jar' can be recognised without them.
+        if (inherited(System.getenv()).isEmpty()) {
+            String[] typed = ProcessHandle.current().info().arguments().orElse(new String[0]);
+            if (typed.length > 1 && typed[0].equals("-jar") && typed[1].equals(System.getProperty("java.class.path"))) {
+                return List.of();
+            }
+        }
         return ManagementFactory.getRuntimeMXBean().getInputArguments();
+    }
+
+    /**
+     * Returns the system properties on this JVM's command line. The result is empty if the JVM has other options, which
+     * may be meant for this very process, or any from its environment, which a second JVM would announce again.
+     */
+    public static Optional<List<String>> onlyProperties() {
+        if (!inherited(System.getenv()).isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> flags = new ArrayList<>(given());
+        flags.remove(JvmLauncher.NATIVE_ACCESS);
+        for (String flag : flags) {
+            if (!flag.startsWith("-D")) {
+                return Optional.empty();
+            }
+        }
+        return Optional.of(flags);
     }
 
     /**
@@ -117,15 +154,22 @@ public final class JvmFlags {
 
     /** Returns the options that a JVM takes from this environment. */
     static List<String> inherited(Map<String, String> environment) {
-        return VARIABLES.stream()
-                .filter(environment::containsKey)
-                .flatMap(variable -> Stream.of(environment.get(variable).strip().split("\\s+")))
-                .toList();
+        List<String> flags = new ArrayList<>();
+        for (String variable : VARIABLES) {
+            if (environment.containsKey(variable)) {
+                flags.addAll(List.of(environment.get(variable).strip().split("\\s+")));
+            }
+        }
+        return flags;
     }
 
     /** Removes a debugger from a new JVM's environment, because this one has taken its port. */
     static void removeDebugger(Map<String, String> environment) {
-        VARIABLES.forEach(name -> environment.computeIfPresent(name, (same, flags) -> flags.replaceAll(DEBUGGER, "")));
+        for (String variable : VARIABLES) {
+            if (environment.containsKey(variable)) {
+                environment.put(variable, environment.get(variable).replaceAll(DEBUGGER, ""));
+            }
+        }
     }
 
     /** Returns the options that a node adds to the user's. A user who has tuned Java gets none. */
@@ -141,12 +185,13 @@ public final class JvmFlags {
 
     /** Of several options that choose the compiler, the last one counts. */
     static boolean optimises(List<String> flags) {
-        return !flags.contains("-Xint")
-                && flags.stream()
-                        .filter(flag -> flag.startsWith(HIGHEST_COMPILER))
-                        .reduce((earlier, later) -> later)
-                        .map(flag -> flag.equals(HIGHEST_COMPILER + "4"))
-                        .orElse(true);
+        boolean optimises = true;
+        for (String flag : flags) {
+            if (flag.startsWith(HIGHEST_COMPILER)) {
+                optimises = flag.equals(HIGHEST_COMPILER + "4");
+            }
+        }
+        return optimises && !flags.contains("-Xint");
     }
 
     /** Returns the option that tells a JVM with these options whether it {@link #optimises()}. */
@@ -165,11 +210,20 @@ public final class JvmFlags {
 
     /** Returns the wanted options without a collector or a compiler level that the given ones have chosen. */
     static List<String> beside(List<String> given, List<String> wanted) {
-        List<String> made =
-                CHOICES.stream().filter(choice -> has(given, choice)).toList();
-        return wanted.stream()
-                .filter(flag -> made.stream().noneMatch(flag::matches))
-                .toList();
+        List<String> left = new ArrayList<>(wanted);
+        for (String chosen : given) {
+            for (String flag : wanted) {
+                if (isCollector(chosen) && isCollector(flag)
+                        || chosen.startsWith(HIGHEST_COMPILER) && flag.startsWith(HIGHEST_COMPILER)) {
+                    left.remove(flag);
+                }
+            }
+        }
+        return left;
+    }
+
+    private static boolean isCollector(String flag) {
+        return flag.startsWith("-XX:+Use") && flag.endsWith("GC");
     }
 
     private static boolean has(List<String> flags, String pattern) {

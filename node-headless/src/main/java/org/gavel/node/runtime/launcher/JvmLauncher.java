@@ -3,13 +3,12 @@ package org.gavel.node.runtime.launcher;
 import java.io.File;
 import java.io.IOException;
 import java.net.URLDecoder;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.text.SystemText;
@@ -27,13 +26,15 @@ public record JvmLauncher(String classPath, String mainClass, List<String> flags
      * Without this, Java 24 and later warn about JavaFX, and about JNA on Windows. The same permission in the jar's
      * manifest counts only with {@code -jar}.
      */
-    private static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
+    static final String NATIVE_ACCESS = "--enable-native-access=ALL-UNNAMED";
+
+    private static final int NATIVE_ACCESS_SINCE = 24;
     /** This property says that a launcher has encoded the arguments. */
     private static final String ENCODED = "gavel.encodedArguments";
     /** This property holds the {@link #flags} of {@link #current}, one on each line, encoded. */
     private static final String NODE_FLAGS = "gavel.nodeFlags";
     /** Java loses non-ASCII arguments without a locale. On Windows it drops quotation marks and expands wildcards. */
-    private static final Pattern UNSAFE = Pattern.compile("[^ -~]+|[%+\"*?]");
+    private static final String UNSAFE = "%+\"*?";
 
     /** Returns a launcher for the jar or the classes of this process. */
     public static JvmLauncher current() {
@@ -66,16 +67,20 @@ public record JvmLauncher(String classPath, String mainClass, List<String> flags
         return Path.of(System.getProperty("java.home"), "bin", name).toString();
     }
 
+    /** Versions that need no permission start more slowly with it, because it changes their archived modules. */
+    static List<String> permissions(int java) {
+        return java >= NATIVE_ACCESS_SINCE ? List.of(NATIVE_ACCESS) : List.of();
+    }
+
     /** Returns the command line with these further options and arguments. */
     public List<String> command(List<String> furtherFlags, List<String> arguments) {
-        return Stream.of(
-                        List.of(java(), NATIVE_ACCESS),
-                        flags,
-                        furtherFlags,
-                        List.of("-cp", classPath, mainClass),
-                        arguments)
-                .flatMap(List::stream)
-                .toList();
+        List<String> command = new ArrayList<>(List.of(java()));
+        command.addAll(permissions(Runtime.version().feature()));
+        command.addAll(flags);
+        command.addAll(furtherFlags);
+        command.addAll(List.of("-cp", classPath, mainClass));
+        command.addAll(arguments);
+        return command;
     }
 
     /**
@@ -90,8 +95,11 @@ public record JvmLauncher(String classPath, String mainClass, List<String> flags
         chosen.addAll(further);
         further.add(JvmFlags.describingCompiler(chosen));
         further.add("-D" + ENCODED + "=true");
-        ProcessBuilder process = new ProcessBuilder(new ArrayList<>(
-                command(further, arguments.stream().map(JvmLauncher::encode).toList())));
+        List<String> encoded = new ArrayList<>();
+        for (String argument : arguments) {
+            encoded.add(encode(argument));
+        }
+        ProcessBuilder process = new ProcessBuilder(command(further, encoded));
         JvmFlags.removeDebugger(process.environment());
         return process;
     }
@@ -134,8 +142,15 @@ public record JvmLauncher(String classPath, String mainClass, List<String> flags
 
     /** Encodes a text so that it survives the command line of any system. */
     public static String encode(String text) {
-        return UNSAFE.matcher(text).replaceAll(match -> URLEncoder.encode(match.group(), StandardCharsets.UTF_8)
-                .replace("*", "%2A"));
+        StringBuilder encoded = new StringBuilder();
+        for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
+            if (each < ' ' || each > '~' || UNSAFE.indexOf(each) >= 0) {
+                encoded.append('%').append(HexFormat.of().withUpperCase().toHexDigits(each));
+            } else {
+                encoded.append((char) each);
+            }
+        }
+        return encoded.toString();
     }
 
     public static String decode(String encoded) {

@@ -14,23 +14,23 @@ import org.gavel.node.runtime.launcher.JvmLauncher;
  * @param input a line for each node's standard input, or null for none
  * @param unattended whether the system has started the command, and not a person
  */
-public record RepeatedCommand(List<String> options, String input, boolean unattended)
-        implements NodeSupervisor.Starter {
+public record RepeatedCommand(List<String> options, String input, boolean unattended) {
     /** This hidden option tells a node which of its machine's nodes it is. */
     public static final String NUMBER_OPTION = "--node-number";
     /** This hidden option tells a node that no person has started it. */
     public static final String UNATTENDED_OPTION = "--unattended";
+    /** This hidden option makes a node wait for a line on its standard input before it does anything. */
+    public static final String TURN_OPTION = "--await-turn";
 
-    @Override
-    public Process start(int number, boolean restart) throws IOException {
-        JvmLauncher launcher = JvmLauncher.current().withFlags(JvmFlags.typed());
+    /** Starts a process that waits for its turn. */
+    Process start(JvmLauncher launcher, int number, boolean restart) throws IOException {
         List<String> wanted = JvmFlags.forNode(JvmFlags.given());
         return JvmLauncher.start(launcher.process(wanted, arguments(number, restart)), input);
     }
 
     /** Leaves {@code --moved} out of a restart, because it turns the check for copied data folders off. */
     List<String> arguments(int number, boolean restart) {
-        List<String> arguments = new ArrayList<>(List.of("node", NUMBER_OPTION + "=" + number));
+        List<String> arguments = new ArrayList<>(List.of("node", NUMBER_OPTION + "=" + number, TURN_OPTION));
         if (restart || unattended) {
             arguments.add(UNATTENDED_OPTION);
         }

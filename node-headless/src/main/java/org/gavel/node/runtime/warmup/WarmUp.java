@@ -48,17 +48,14 @@ public final class WarmUp {
         network.afterStep(betweenSteps);
     }
 
-    /** Runs the whole simulation on the caller's thread, without a pause. */
-    public static void playNow() {
-        new WarmUp(() -> {}).playAll();
-    }
-
-    /**
-     * Runs the whole simulation on the caller's thread, once the process is idle. It sleeps between steps so that real
-     * bids take priority.
-     */
+    /** Runs the whole simulation on the caller's thread, once the process is idle. */
     public static void playWhenIdle() {
         awaitIdle(WarmUp::processCpuMs, () -> LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1)));
+        playNow();
+    }
+
+    /** Runs the whole simulation on the caller's thread. It sleeps between steps so that real work takes priority. */
+    public static void playNow() {
         long[] since = {System.nanoTime()};
         new WarmUp(() -> {
                     LockSupport.parkNanos(SLEEP_FACTOR * (System.nanoTime() - since[0]));

@@ -17,6 +17,7 @@ import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.sale.SellCommand;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,19 @@ class SettingsTest {
         assertThat(program.opened.cluster.port()).isEqualTo(46_001);
         assertThat(program.opened.cluster.peers()).hasSize(2);
         assertThat(program.opened.timeoutMs).isEqualTo(5_000);
+    }
+
+    @Test
+    void shouldSearchForAsLongAsAChosenTimeoutSays() {
+        assertThat(searchMs("status")).isEqualTo(5_000);
+        assertThat(searchMs("status", "--timeout", "15s")).isEqualTo(15_000);
+        program.environment = Map.of("GAVEL_TIMEOUT", "1m");
+        assertThat(searchMs("status")).isEqualTo(60_000);
+    }
+
+    private long searchMs(String... words) {
+        assertThat(program.run(words)).isZero();
+        return program.opened.settings(new Uid(1)).discoveryMs();
     }
 
     @Test

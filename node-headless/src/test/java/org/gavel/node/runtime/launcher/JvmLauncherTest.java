@@ -83,11 +83,10 @@ class JvmLauncherTest {
 
     @Test
     void shouldAllowNativeAccessWithoutTheJarsManifest() {
-        for (List<String> kind :
-                List.of(JvmFlags.NODE, JvmFlags.EVENT_SERVICE, JvmFlags.window(0), List.<String>of())) {
-            assertThat(JvmLauncher.current().process(kind, List.of()).command())
-                    .containsSubsequence("--enable-native-access=ALL-UNNAMED", "-cp");
-        }
+        assertThat(JvmLauncher.permissions(24)).containsExactly("--enable-native-access=ALL-UNNAMED");
+        assertThat(JvmLauncher.permissions(17)).isEmpty();
+        assertThat(JvmLauncher.current().process(JvmFlags.NODE, List.of()).command())
+                .containsAll(JvmLauncher.permissions(Runtime.version().feature()));
     }
 
     @Test

@@ -10,7 +10,7 @@ class RepeatedCommandTest {
     @Test
     void shouldRepeatTheOptionsAfterTheNodesNumber() {
         assertThat(new RepeatedCommand(List.of("--data", "folder"), null, false).arguments(2, false))
-                .containsExactly("node", "--node-number=2", "--data", "folder");
+                .containsExactly("node", "--node-number=2", "--await-turn", "--data", "folder");
     }
 
     @Test

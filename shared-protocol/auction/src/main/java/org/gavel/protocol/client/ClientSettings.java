@@ -22,7 +22,8 @@ public record ClientSettings(String cluster, Uid bidder, String name, long heart
         return new ClientSettings(cluster, bidder, name, HEARTBEAT_MS, TIMEOUT_MS, DISCOVERY_MS);
     }
 
+    /** Sets both the wait for an answer and the search for the cluster. Zero waits for ever, but only once a cluster is found. */
     public ClientSettings withTimeoutMs(long ms) {
-        return new ClientSettings(cluster, bidder, name, heartbeatMs, ms, ms == 0 ? discoveryMs : Math.min(ms, discoveryMs));
+        return new ClientSettings(cluster, bidder, name, heartbeatMs, ms, ms == 0 ? discoveryMs : ms);
     }
 }

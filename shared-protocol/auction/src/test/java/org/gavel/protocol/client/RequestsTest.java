@@ -44,6 +44,13 @@ class RequestsTest {
     }
 
     @Test
+    void shouldSearchForAsLongAsTheTimeoutSays() {
+        TestClient client = new TestClient(network, "mika", ClientSettings.defaults("gavel", new Uid(7), "mika").withTimeoutMs(30_000));
+        assertThat(client.failure(client.call(AuctionClient::status))).isInstanceOf(NoClusterException.class);
+        assertThat(network.nowMs()).isBetween(30_000.0, 30_100.0);
+    }
+
+    @Test
     void shouldSayThatNoAnswerCameWhenTheClusterIsHeardAndStaysSilent() {
         house.node("amber").manages().repliesToRequests = false;
         TestClient client = new TestClient(network, "mika");

@@ -1,8 +1,11 @@
-package org.gavel.desktop.launch;
+package org.gavel.node.runtime.cache;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -11,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import org.gavel.desktop.launch.ClassArchives.Kind;
+import org.gavel.node.runtime.cache.ClassArchives.Kind;
 import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -22,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CachedCopyTest {
-    private static final String PLATFORM = "linux-amd64";
+    private static final String LIBRARY = "libglass.so";
 
     @TempDir
     Path home;
@@ -39,21 +42,27 @@ class CachedCopyTest {
 
     private void writeJar(String library) throws IOException {
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
-            zip.putNextEntry(new ZipEntry(Natives.FOLDER + PLATFORM + "/libglass.so"));
+            zip.putNextEntry(new ZipEntry(LIBRARY));
             zip.write(library.getBytes());
         }
         Files.setLastModifiedTime(jar, FileTime.fromMillis(0));
     }
 
     private CachedCopy open() {
-        return CachedCopy.open(jar, cache, PLATFORM).orElseThrow();
+        return CachedCopy.open(jar, cache, CachedCopyTest::unpack).orElseThrow();
+    }
+
+    private static void unpack(Path jar, LockedFolder folder) throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(jar)) {
+            Files.copy(zip.getPath(LIBRARY), folder.path().resolve(LIBRARY));
+        }
     }
 
     /** Leaves a copy with the window's archive, as a run long ago would have, and returns its folder. */
     private Path earlierRun() throws IOException {
         try (CachedCopy copy = open()) {
             copy.keep();
-            copy.add(Files.writeString(home.resolve(Kind.WINDOW.archive()), "classes"));
+            copy.add(Files.writeString(home.resolve(Kind.WINDOW.archive()), "classes"), Kind.WINDOW.archive());
             return Files.setLastModifiedTime(copy.jar().getParent(), FileTime.fromMillis(0));
         }
     }
@@ -63,7 +72,7 @@ class CachedCopyTest {
         Path earlier = earlierRun();
 
         try (CachedCopy copy = open();
-                ClassArchives archives = new ClassArchives(copy, List.of("-Xmx1g"))) {
+                ClassArchives archives = new ClassArchives(copy, List.of("-Xmx1g"), Kind.values())) {
             copy.keep();
             assertThat(copy.jar()).hasParentRaw(earlier).hasSameBinaryContentAs(jar);
             assertThat(archives.flags(Kind.WINDOW)).contains("-XX:SharedArchiveFile=" + earlier.resolve("window.jsa"));
@@ -86,7 +95,7 @@ class CachedCopyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"window.jsa", "gavel-desktop.jar", "libglass.so", "index"})
+    @ValueSource(strings = {"window.jsa", "gavel.jar", "libglass.so", "index"})
     void shouldReplaceACopyWithATruncatedFile(String name) throws IOException {
         Path earlier = earlierRun();
         Files.write(earlier.resolve(name), new byte[1]);
@@ -126,7 +135,7 @@ class CachedCopyTest {
     void shouldLeaveClassSharingToAUserWhoseOptionsAffectIt(String flag) throws IOException {
         earlierRun();
         try (CachedCopy copy = open();
-                ClassArchives archives = new ClassArchives(copy, List.of(flag))) {
+                ClassArchives archives = new ClassArchives(copy, List.of(flag), Kind.values())) {
             assertThat(archives.flags(Kind.WINDOW)).isEmpty();
             assertThat(archives.flags(Kind.NODE)).isEmpty();
         }
@@ -135,7 +144,7 @@ class CachedCopyTest {
     @Test
     void shouldDoWithoutACacheThatCannotBeCreatedOrNamedToJava() {
         for (Path unusable : List.of(jar.resolve("gavel"), home.resolve("new!/gavel"), Path.of(".cache/gavel"))) {
-            assertThat(CachedCopy.open(jar, unusable, PLATFORM)).isEmpty();
+            assertThat(CachedCopy.open(jar, unusable)).isEmpty();
             assertThat(Files.exists(unusable)).isFalse();
         }
     }
@@ -146,8 +155,7 @@ class CachedCopyTest {
         Path shared = Files.createDirectory(home.resolve("shared"));
         Files.setPosixFilePermissions(shared, PosixFilePermissions.fromString("rwxrwxrwx"));
 
-        assertThat(CachedCopy.open(jar, shared.resolve(".cache/gavel"), PLATFORM))
-                .isEmpty();
+        assertThat(CachedCopy.open(jar, shared.resolve(".cache/gavel"))).isEmpty();
         assertThat(shared).isEmptyDirectory();
     }
 
@@ -165,13 +173,33 @@ class CachedCopyTest {
 
     @Test
     void shouldUseEachSystemsPlaceForCaches() {
-        assertThat(CachedCopy.cacheFolder(Map.of(), Computer.Platform.LINUX, "/h"))
+        assertThat(CachedCopy.cacheFolder(Map.of(), Computer.Platform.LINUX, "/h", "app"))
                 .isEqualTo(Path.of("/h/.cache/gavel/app"));
-        assertThat(CachedCopy.cacheFolder(Map.of("XDG_CACHE_HOME", "/c"), Computer.Platform.LINUX, "/h"))
+        assertThat(CachedCopy.cacheFolder(Map.of("XDG_CACHE_HOME", "/c"), Computer.Platform.LINUX, "/h", "app"))
                 .isEqualTo(Path.of("/c/gavel/app"));
-        assertThat(CachedCopy.cacheFolder(Map.of(), Computer.Platform.MACOS, "/h"))
+        assertThat(CachedCopy.cacheFolder(Map.of(), Computer.Platform.MACOS, "/h", "app"))
                 .isEqualTo(Path.of("/h/Library/Caches/gavel/app"));
-        assertThat(CachedCopy.cacheFolder(Map.of("LOCALAPPDATA", "/l"), Computer.Platform.WINDOWS, "/h"))
+        assertThat(CachedCopy.cacheFolder(Map.of("LOCALAPPDATA", "/l"), Computer.Platform.WINDOWS, "/h", "app"))
                 .isEqualTo(Path.of("/l/gavel/app"));
+    }
+
+    @Test
+    void shouldCopyOnlyWhenRunFromASingleJar() {
+        assertThat(CachedCopy.ownJar("lib/gavel-desktop.jar")).contains(Path.of("lib", "gavel-desktop.jar"));
+        assertThat(CachedCopy.ownJar("target/classes")).isEmpty();
+        assertThat(CachedCopy.ownJar("target/classes" + File.pathSeparator + "gson.jar"))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldAllowOneAttemptAtAnArchiveUntilItIsWithdrawnOrOld() throws IOException {
+        assertThat(ArchiveMaker.beginAttempt(cache)).isTrue();
+        assertThat(ArchiveMaker.beginAttempt(cache)).isFalse();
+
+        ArchiveMaker.withdrawAttempt(cache);
+        assertThat(ArchiveMaker.beginAttempt(cache)).isTrue();
+
+        Files.setLastModifiedTime(cache.resolve("attempt"), FileTime.fromMillis(0));
+        assertThat(ArchiveMaker.beginAttempt(cache)).isTrue();
     }
 }

@@ -1,4 +1,4 @@
-package org.gavel.desktop.feed;
+package org.gavel.node.runtime.cache;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;

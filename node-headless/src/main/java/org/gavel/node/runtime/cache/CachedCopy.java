@@ -1,4 +1,4 @@
-package org.gavel.desktop.launch;
+package org.gavel.node.runtime.cache;
 
 import java.io.File;
 import java.io.IOException;
@@ -19,23 +19,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.zip.CRC32;
-import org.gavel.desktop.feed.LockedFolder;
 import org.gavel.node.client.identity.IdentityFile;
+import org.gavel.node.runtime.launcher.JarImage;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.web.Computer;
 
 /**
- * A {@link PrivateCopy} that stays in the user's cache folder, because a {@link ClassArchives class archive} fits only
- * the very file that it was made from.
+ * A copy of the program's jar in the user's cache folder. A {@link ClassArchives class archive} fits only the very file
+ * that it was made from, and a program that runs from the copy is not affected when the user replaces the original.
  *
  * <p>A copy belongs to one jar and one Java. Its index lists the size and time of each file that is safely on disk, and
  * a copy that differs from its index is never used. Nobody waits: processes that start together each make a copy, and a
  * later one removes those that are not in use.
  */
-final class CachedCopy implements AutoCloseable {
+public final class CachedCopy implements AutoCloseable {
+    /** Adds the files that a program needs beside its jar. */
+    public interface Unpacker {
+        void unpack(Path jar, LockedFolder folder) throws IOException;
+    }
+
+    private static final String JAR = "gavel.jar";
     private static final String PREFIX = "copy-";
     private static final String INDEX = "index";
-    private static final int BUFFER_BYTES = 1 << 16;
     /** Java or JavaFX cannot be given a path with one of these. The last stands for a character that Java has lost. */
     private static final List<String> UNFIT = List.of(File.pathSeparator, "!", "%p", "%t", "\ufffd");
 
@@ -46,38 +51,76 @@ final class CachedCopy implements AutoCloseable {
         this.folder = folder;
     }
 
-    /**
-     * Returns the app's cache folder. It is a subfolder because on Windows the program's folder also holds nodes' data.
-     */
-    static Path cacheFolder(Map<String, String> environment, Computer.Platform platform, String home) {
+    /** Returns the single jar of this class path, or empty if the program runs from a developer's classes. */
+    public static Optional<Path> ownJar(String classPath) {
+        return classPath.contains(File.pathSeparator) || !classPath.endsWith(".jar")
+                ? Optional.empty()
+                : Optional.of(Path.of(classPath));
+    }
+
+    /** Returns this user's cache folder for one use of the program. */
+    public static Path cacheFolder(String use) {
+        return cacheFolder(SystemText.environment(), Computer.Platform.current(), SystemText.home(), use);
+    }
+
+    /** Each use has a subfolder, also because on Windows the program's folder holds nodes' data too. */
+    static Path cacheFolder(Map<String, String> environment, Computer.Platform platform, String home, String use) {
         if (platform == Computer.Platform.MACOS) {
-            return SystemText.path(home).resolve("Library/Caches/gavel/app");
+            return SystemText.path(home).resolve("Library/Caches/gavel").resolve(use);
         }
         return IdentityFile.directory(environment, platform, home, "LOCALAPPDATA", "XDG_CACHE_HOME", ".cache")
-                .resolve("app");
+                .resolve(use);
+    }
+
+    /** Finds or makes a copy that has nothing but the jar. */
+    static Optional<CachedCopy> open(Path jar, Path cache) {
+        return open(jar, cache, (copy, folder) -> {});
     }
 
     /**
      * Finds or makes the copy. A new one is found by others only after {@link #keep}.
      *
-     * @param platform the platform, as named by {@link Natives#platform}
      * @return empty if the cache folder cannot be written or is not the user's own
      */
-    static Optional<CachedCopy> open(Path jar, Path cache, String platform) {
+    public static Optional<CachedCopy> open(Path jar, Path cache, Unpacker unpacker) {
         try {
-            if (!cache.isAbsolute() || UNFIT.stream().anyMatch(cache.toString()::contains) || !prepare(cache)) {
+            if (!prepare(cache)) {
                 return Optional.empty();
             }
-            String prefix = PREFIX + fingerprint(jar, platform) + "-";
+            String prefix = prefix(jar);
             Optional<CachedCopy> found = find(cache, prefix);
-            return found.isPresent() ? found : Optional.of(make(jar, LockedFolder.create(cache, prefix), platform));
+            return found.isPresent() ? found : Optional.of(make(jar, LockedFolder.create(cache, prefix), unpacker));
         } catch (IOException e) {
             return Optional.empty();
         }
     }
 
+    /** Finds the copy without writing anything. */
+    static Optional<CachedCopy> find(Path jar, Path cache) {
+        try {
+            return isFit(cache) && isOwn(cache.getParent()) && isOwn(cache)
+                    ? find(cache, prefix(jar))
+                    : Optional.empty();
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns whether Java can be given this path. */
+    private static boolean isFit(Path cache) {
+        for (String unfit : UNFIT) {
+            if (cache.toString().contains(unfit)) {
+                return false;
+            }
+        }
+        return cache.isAbsolute();
+    }
+
     /** Creates the cache folder, unless somebody else could put a program of theirs into it. */
-    private static boolean prepare(Path cache) throws IOException {
+    static boolean prepare(Path cache) throws IOException {
+        if (!isFit(cache)) {
+            return false;
+        }
         Path above = cache.getParent();
         while (above.getParent() != null && !Files.exists(above)) {
             above = above.getParent();
@@ -95,19 +138,17 @@ final class CachedCopy implements AutoCloseable {
                 && !attributes.permissions().contains(PosixFilePermission.OTHERS_WRITE);
     }
 
-    /** Identifies the jar by its content, and this Java by its version and the file of its classes. */
-    private static String fingerprint(Path jar, String platform) throws IOException {
+    /**
+     * Identifies the jar by its size and its directory, which has each entry's checksum. It identifies this Java by its
+     * version and the file of its classes.
+     */
+    private static String prefix(Path jar) throws IOException {
         CRC32 content = new CRC32();
-        byte[] buffer = new byte[BUFFER_BYTES];
-        try (InputStream in = Files.newInputStream(jar)) {
-            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
-                content.update(buffer, 0, read);
-            }
-        }
+        content.update(JarImage.directory(jar));
         Path classes = Path.of(System.getProperty("java.home"), "lib", "modules");
-        String java = platform + System.getProperty("java.vm.version") + classes + stamp(classes);
-        return Long.toHexString(Files.size(jar) << Integer.SIZE | content.getValue()) + "-"
-                + Integer.toHexString(java.hashCode());
+        String java = System.getProperty("os.arch") + System.getProperty("java.vm.version") + classes + stamp(classes);
+        return PREFIX + Long.toHexString(Files.size(jar) << Integer.SIZE | content.getValue()) + "-"
+                + Integer.toHexString(java.hashCode()) + "-";
     }
 
     private static String stamp(Path file) throws IOException {
@@ -116,15 +157,20 @@ final class CachedCopy implements AutoCloseable {
     }
 
     private static Optional<CachedCopy> find(Path cache, String prefix) throws IOException {
-        try (DirectoryStream<Path> folders = Files.newDirectoryStream(cache, prefix + "*")) {
+        // A command waits for this search, so it uses no pattern and no lambda, which are slow at their first use.
+        try (DirectoryStream<Path> folders = Files.newDirectoryStream(cache)) {
             for (Path path : folders) {
                 // The user's group may be able to write to the cache folder, but not to a copy that the user has made.
-                Optional<CachedCopy> copy =
-                        isOwn(path) ? LockedFolder.share(path).map(CachedCopy::new) : Optional.empty();
-                if (copy.isPresent() && copy.get().readIndex()) {
-                    return copy;
+                Optional<LockedFolder> folder = path.getFileName().toString().startsWith(prefix) && isOwn(path)
+                        ? LockedFolder.share(path)
+                        : Optional.empty();
+                if (folder.isPresent()) {
+                    CachedCopy copy = new CachedCopy(folder.get());
+                    if (copy.readIndex()) {
+                        return Optional.of(copy);
+                    }
+                    copy.close();
                 }
-                copy.ifPresent(CachedCopy::close);
             }
         }
         return Optional.empty();
@@ -139,18 +185,15 @@ final class CachedCopy implements AutoCloseable {
                     return false;
                 }
             }
-            return has(PrivateCopy.JAR);
+            return has(JAR);
         } catch (IOException | IllegalArgumentException e) {
             return false;
         }
     }
 
-    private static CachedCopy make(Path jar, LockedFolder folder, String platform) throws IOException {
+    private static CachedCopy make(Path jar, LockedFolder folder, Unpacker unpacker) throws IOException {
         try {
-            if (!folder.allowsPrograms()) {
-                throw new IOException("native libraries cannot be loaded from " + folder.path());
-            }
-            PrivateCopy.fill(folder.path(), jar, platform);
+            unpacker.unpack(Files.copy(jar, folder.path().resolve(JAR)), folder);
             return new CachedCopy(folder);
         } catch (IOException e) {
             folder.close();
@@ -158,8 +201,8 @@ final class CachedCopy implements AutoCloseable {
         }
     }
 
-    Path jar() {
-        return file(PrivateCopy.JAR);
+    public Path jar() {
+        return file(JAR);
     }
 
     Path file(String name) {
@@ -181,7 +224,7 @@ final class CachedCopy implements AutoCloseable {
     }
 
     /** Offers a new copy to later starts, and removes the other copies. This waits for the disk. */
-    void keep() throws IOException {
+    public void keep() throws IOException {
         folder.removeAbandonedSiblings(PREFIX);
         if (index.isEmpty()) {
             for (Path file : folder.files()) {
@@ -192,8 +235,8 @@ final class CachedCopy implements AutoCloseable {
     }
 
     /** Moves a finished file into the copy. */
-    void add(Path finished) throws IOException {
-        list(Files.move(finished, file(finished.getFileName().toString()), StandardCopyOption.ATOMIC_MOVE));
+    void add(Path finished, String name) throws IOException {
+        list(Files.move(finished, file(name), StandardCopyOption.ATOMIC_MOVE));
         writeIndex();
     }
 
