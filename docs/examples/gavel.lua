@@ -23,7 +23,7 @@ local TYPES = {
   [64] = "PathCheck", [65] = "Relay", [66] = "Relayed", [67] = "Forgotten", [68] = "FaultSurvey",
   [69] = "FaultSurveyReply", [70] = "PreVote", [71] = "PreVoteReply", [72] = "Doubtful", [73] = "Recover",
   [74] = "LossQuery", [75] = "LossReply", [76] = "KeptDown", [77] = "CrowdReply", [78] = "MulticastAck",
-  [79] = "TookOver", [120] = "ProcessCheck",
+  [79] = "TookOver", [80] = "Fitness", [120] = "ProcessCheck",
 }
 
 local function decimal(name, label) return ProtoField.uint64("gavel." .. name, label, base.DEC) end

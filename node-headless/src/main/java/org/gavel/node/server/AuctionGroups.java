@@ -47,11 +47,6 @@ record AuctionGroups(Auctions auctions, Membership membership, LookupHandler loo
     }
 
     @Override
-    public boolean followsLeader() {
-        return auctions.follows();
-    }
-
-    @Override
     public List<NodeRef> membersWith(PeerId peer) {
         return auctions.all().stream()
                 .filter(auction -> auction.isMember(peer))

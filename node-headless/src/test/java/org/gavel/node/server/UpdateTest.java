@@ -29,6 +29,20 @@ class UpdateTest {
     private final List<BidResult> answers = new ArrayList<>();
     private long cents = 10_000;
 
+    /** The others may count it as confirmed dead, so a process that is slow to exit must not acknowledge anything. */
+    @Test
+    void shouldSendNothingAfterItsThreeGoodbyes() {
+        cluster.settle();
+        cluster.run(5_000);
+        Running leaver = cluster.inm();
+        long before = leaver.host.datagramsSent();
+
+        leaver.host.execute(leaver.node::announceShutdown);
+        cluster.run(10_000);
+
+        assertThat(leaver.host.datagramsSent() - before).isEqualTo(3 * (NODES - 1));
+    }
+
     @Test
     void shouldKeepEveryAcceptedBidDuringARollingRestart() {
         cluster.settle();

@@ -48,6 +48,7 @@ public record StepFilter(boolean routine, boolean ringLog) {
                     OVERDUE,
                     UNREACHABLE,
                     PATH_CHECK,
+                    FITNESS,
                     PROCESS_CHECK,
                     TOKEN_ACK,
                     PRE_VOTE,

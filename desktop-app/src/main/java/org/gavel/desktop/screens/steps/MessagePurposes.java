@@ -54,6 +54,7 @@ final class MessagePurposes {
             case FAULT_REPLY, FAULT_SURVEY_REPLY -> "A node answers a request about faults.";
             case WORD_WANTED -> "A node asks for the operator's signature.";
             case WORD -> "The operator signs a command.";
+            case FITNESS -> "The manager checks that a node with a higher ID reaches the others well.";
             case PATH_CHECK -> "The sender tests a path to a peer.";
             case PROCESS_CHECK -> "The sender checks whether two processes share an ID.";
             case RELAY, RELAYED -> "A datagram takes a detour through a third node.";

@@ -268,7 +268,7 @@ public final class LookupHandler {
         }
         int members = current.view().size();
         long slowdown = context.detector().patienceMs(manager)
-                / context.settings().timeouts().patienceMs();
+                / context.settings().waits().basePatienceMs();
         long pauseMs = context.detector().repeatPauseMs(manager.peer());
         if (!context.health().isSuspected(manager)
                 && budget.take(lookup.requestId(), members, slowdown, pauseMs, nowMs)) {

@@ -82,6 +82,6 @@ public final class OutdatedViews {
                 || context.policy().monitorsAllMembers()
                         && !context.isSelf(node)
                         && nowMs - namedViewAtMs.getOrDefault(node.uid(), startedMs)
-                                > context.settings().timeouts().silenceMs();
+                                > context.settings().waits().silenceMs();
     }
 }

@@ -118,7 +118,7 @@ public final class RingHealth {
         boolean stalls = watched.hasHeard(member)
                 && !watched.hasCrashed(member)
                 && watched.lastHeardAgoMs(member.uid())
-                        < context.settings().timeouts().silenceMs();
+                        < context.settings().waits().silenceMs();
         return isReachable(member) || context.policy().keepsSilentVoters() && stalls;
     }
 

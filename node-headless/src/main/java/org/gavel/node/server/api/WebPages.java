@@ -86,6 +86,6 @@ final class WebPages {
             laterSinceMs = context.host().nowMs();
         }
         return context.host().nowMs() - laterSinceMs
-                >= context.settings().timeouts().silenceMs();
+                >= context.settings().waits().silenceMs();
     }
 }

@@ -132,11 +132,6 @@ public final class Auctions {
         return false;
     }
 
-    /** True if this node is only a follower: its active speaks for it to the INM. */
-    public boolean follows() {
-        return groups.values().stream().anyMatch(g -> g.auctioneer() != null) && !current().isAuctioneer();
-    }
-
     /** Whom this node watches because of its auction. */
     public List<NodeRef> monitored() {
         List<NodeRef> peers = new ArrayList<>();

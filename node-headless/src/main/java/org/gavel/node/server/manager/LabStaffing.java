@@ -1,5 +1,6 @@
 package org.gavel.node.server.manager;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.gavel.node.server.auction.AuctionGroup;
@@ -20,7 +21,7 @@ import org.gavel.protocol.trace.TraceKind;
 
 /**
  * Staffs a lab (protocol.md sections 6, 8 and 9). Any node may join, a dead one is evicted, and auctions get idle
- * nodes. The manager steps down for an idle node that an election would choose.
+ * nodes. The manager steps down for an idle node that an election would choose, if that node reaches the others well.
  */
 final class LabStaffing implements RingStaffing {
     /** Another node must have been the better manager for this many heartbeats. */
@@ -68,13 +69,12 @@ final class LabStaffing implements RingStaffing {
     }
 
     @Override
-    public void start() {
-        betterBeats = 0;
-    }
+    public void start() {}
 
     @Override
     public void stop() {
         timers.cancelAll();
+        betterBeats = 0;
     }
 
     /** The events of version 0.4 were labs whose nodes could serve several auctions. */
@@ -90,17 +90,24 @@ final class LabStaffing implements RingStaffing {
     @Override
     public void beat(Runnable reviewView) {
         boolean isBusy = !isIdle(context.self());
-        boolean isOtherBetter = ring.view().nodes().stream()
-                .filter(node -> !context.isSelf(node) && isIdle(node))
-                .filter(node -> !ring.isDead(node.uid()) && !context.health().isSuspected(node))
-                .anyMatch(node -> isBusy || node.uid().compareTo(context.self().uid()) > 0);
-        betterBeats = isOtherBetter && !ring.isPaused() ? betterBeats + 1 : 0;
+        NodeRef better = ring.view().nodes().stream()
+                .filter(node -> !context.isSelf(node) && isIdle(node) && !ring.isDead(node.uid()))
+                .max(Comparator.comparing(NodeRef::uid))
+                .filter(node -> isBusy || node.uid().compareTo(context.self().uid()) > 0)
+                .orElse(null);
+        betterBeats = better == null || context.health().isSuspected(better) || ring.isPaused() ? 0 : betterBeats + 1;
+        if (betterBeats > 0) {
+            context.detector().fitness().ask(better, this::onBetterNodeFit);
+        }
+    }
+
+    private void onBetterNodeFit() {
         long nowMs = context.host().nowMs();
         if (betterBeats >= BETTER_BEATS && !isDraining() && nowMs - steppedDownMs >= STEP_DOWN_PERIOD_MS) {
             steppedDownMs = nowMs;
-            stepDownReason = isBusy
-                    ? "the manager serves an auction while another node is idle"
-                    : "an idle node has a higher ID";
+            stepDownReason = isIdle(context.self())
+                    ? "an idle node has a higher ID"
+                    : "the manager serves an auction while another node is idle";
             context.trace(
                     "election",
                     TraceKind.DRAINING,

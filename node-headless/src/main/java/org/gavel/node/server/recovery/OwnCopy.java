@@ -84,7 +84,7 @@ public final class OwnCopy {
         if (isWorking()) {
             workedMs = context.host().nowMs();
         }
-        long oldestMs = context.host().nowMs() - context.settings().timeouts().silenceMs();
+        long oldestMs = context.host().nowMs() - context.settings().waits().silenceMs();
         unstored.values().removeIf(announced -> announced.lastMs < oldestMs);
         refusedMs.values().removeIf(atMs -> atMs < context.host().nowMs() - REFUSAL_MS);
     }
@@ -141,7 +141,7 @@ public final class OwnCopy {
         return announced != null
                 && log.storedIndex() < announced.index
                 && announced.lastMs - announced.sinceMs
-                        >= context.settings().timeouts().silenceMs();
+                        >= context.settings().waits().silenceMs();
     }
 
     public CopyStatus.State state() {

@@ -133,7 +133,7 @@ final class Traffic {
             new AuctionMessage.CrowdReply(7, Compression.compress("{}")), new Message.Recall(500), new Message.Recalled(500, 400, 0, Compression.compress("[]")), new Message.WordWanted(7, "signed, please", entry), new Message.Word(7, 64, entry),
             new Message.FaultSurvey(7), new Message.FaultSurveyReply(7, node, true, List.of(InjectedFault.HEAL), List.of(node.address())),
             new Message.ProcessCheck(7, false, 1, 0, node.address(), 1),
-            new Message.PathCheck(false), new Message.Relay(node.address(), entry), new Message.Relayed(node.address(), "", entry),
+            new Message.PathCheck(false), new Message.Fitness(Message.Fitness.Step.QUESTION), new Message.Relay(node.address(), entry), new Message.Relayed(node.address(), "", entry),
             new Message.SnapshotPiece(2, 5, 1, 7, 5, 0, entry.length, entry))) {
             for (long group : new long[] {0, 1, 2}) {
                 keep(codec.encode(group, message));

@@ -1,6 +1,7 @@
 package org.gavel.protocol.context;
 
 import org.gavel.protocol.heartbeat.HeartbeatSettings;
+import org.gavel.protocol.heartbeat.Waits;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 
@@ -27,8 +28,8 @@ public record RingSettings(
         MembershipPolicy policy) {
     public static final long HEARTBEAT_MS = 2_000;
 
-    /** Returns the failure timeouts that follow from the heartbeat period. */
-    public HeartbeatSettings timeouts() {
-        return HeartbeatSettings.DEFAULT.withPeriodMs(heartbeatMs).withCrashHints(crashHints);
+    /** Returns the waits that follow from the heartbeat period alone. */
+    public Waits waits() {
+        return Waits.unmeasured(0).with(new HeartbeatSettings(heartbeatMs, crashHints));
     }
 }

@@ -98,7 +98,7 @@ public final class Discovery {
             hellos.stop();
             return;
         }
-        if (listener.isMember() && host.nowMs() - lastHelloMs < listener.memberPauseMs()) {
+        if (!listener.isHelloDue(host.nowMs() - lastHelloMs)) {
             return;
         }
         lastHelloMs = host.nowMs();

@@ -31,8 +31,8 @@ public interface DiscoveryListener {
     /** Returns the ring whose users' data this node stores, or 0. Such a node looks for no other ring. */
     long boundTo();
 
-    /** Returns the shortest time between two broadcasts of a member, each of which all the others answer. */
-    default long memberPauseMs() {
-        return 0;
+    /** Returns false if a broadcast would come too soon after the last, or would ask for what this node knows. */
+    default boolean isHelloDue(long sinceLastMs) {
+        return true;
     }
 }

@@ -71,14 +71,10 @@ final class ElectionDeadline {
         timers.cancelAll();
     }
 
-    long backoffMs() {
-        return ((1L << failures) - 1) * ring.waits().settings().noResultMs() / 2;
-    }
-
     private void expireIn(long ms) {
         progress++;
         timers.cancel(Timer.RETRY);
-        timers.set(Timer.NO_RESULT, ms + backoffMs());
+        timers.set(Timer.NO_RESULT, ms + ring.waits().backoffMs(failures));
     }
 
     private void onTimer(Timer timer) {
@@ -89,7 +85,7 @@ final class ElectionDeadline {
             return;
         }
         long expired = progress;
-        timers.set(Timer.NO_RESULT, ring.waits().settings().noResultMs());
+        timers.set(Timer.NO_RESULT, ring.waits().noResultMs());
         // On a busy machine, the overdue token may be waiting right behind the replies to the pre-vote.
         listener.beforeRetry(() -> host.atEndOfPass(() -> {
             if (progress == expired) {

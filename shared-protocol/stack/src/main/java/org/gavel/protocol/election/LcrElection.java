@@ -298,8 +298,7 @@ public final class LcrElection {
 
     private long hopMs(NodeRef successor) {
         boolean isSuspected = listener.health().of(successor.peer()) == Health.SUSPECTED;
-        // After a failed attempt, a skip takes longer too, but only by a fraction of what the next lap may.
-        return ring.waits().hopMs(isSuspected) + deadline.backoffMs() / 16;
+        return ring.waits().hopMs(isSuspected, deadline.failures());
     }
 
     private void onUnacknowledged(NodeRef successor, String reason) {

@@ -9,16 +9,15 @@ final class DetectorClock {
     private static final long TICK_MS = 16;
 
     private final Host host;
-    private final HeartbeatSettings settings;
+    private final Waits base;
     private final Patience patience;
     private final LongConsumer onStall;
     private long lastStallMs = Long.MIN_VALUE / 2;
-    private boolean stopped;
 
     /** Creates the clock. {@code onStall} gets the length of each stall of this node, before any action runs. */
-    DetectorClock(Host host, HeartbeatSettings settings, Patience patience, LongConsumer onStall) {
+    DetectorClock(Host host, Waits base, Patience patience, LongConsumer onStall) {
         this.host = host;
-        this.settings = settings;
+        this.base = base;
         this.patience = patience;
         this.onStall = onStall;
     }
@@ -27,12 +26,9 @@ final class DetectorClock {
     Host.Cancellable after(long delayMs, LongConsumer action) {
         long dueMs = host.nowMs() + delayMs;
         return host.schedule(delayMs, () -> {
-            if (stopped) {
-                return;
-            }
             long lateMs = Math.max(host.nowMs() - dueMs, host.lastTimerLatenessMs());
             patience.onTimerLate(lateMs, delayMs == 0 ? lateMs : lateMs - TICK_MS);
-            if (lateMs > settings.stallMs() && host.nowMs() - lastStallMs > settings.stallMs()) {
+            if (lateMs > base.stallMs() && host.nowMs() - lastStallMs > base.stallMs()) {
                 lastStallMs = host.nowMs();
                 onStall.accept(lateMs);
             }
@@ -50,9 +46,5 @@ final class DetectorClock {
             every(periodMs - lateMs % periodMs, periodMs, action);
             action.run();
         });
-    }
-
-    void stop() {
-        stopped = true;
     }
 }

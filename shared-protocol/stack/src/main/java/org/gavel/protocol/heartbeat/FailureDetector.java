@@ -34,10 +34,7 @@ public final class FailureDetector {
     /** Only the first probes of a suspicion are traced, because a partition of a large ring causes thousands. */
     public static final int TRACED_PROBES_MAX = 8;
 
-    private static final int CHECKS_PER_HEARTBEAT = 8;
-    private static final long CHECK_MS_MIN = 20;
     private static final int PROBES_OF_DEAF_PEER = 3;
-    private static final int PROBES_PER_PATIENCE_MIN = 4;
     private static final int PROBERS_AT_FULL_RATE = 16;
     /** The members of a small group never wait for a turn. */
     private static final int POLLS_IN_FIRST_TURN = 5;
@@ -47,11 +44,13 @@ public final class FailureDetector {
     private final Links links;
     private final DetectorListener listener;
     private final HeartbeatSettings settings;
+    private final Waits base;
     private final PeerTable table;
     private final Patience patience;
     private final DetectorClock clock;
     private final Prober prober;
     private final ProbeResponder responder;
+    private final FitnessCheck fitness;
 
     public FailureDetector(
             NodeRef self, Host host, Links links, DetectorListener listener, HeartbeatSettings settings) {
@@ -61,10 +60,16 @@ public final class FailureDetector {
         this.listener = listener;
         this.settings = settings;
         table = new PeerTable(host);
-        patience = new Patience(host, links, settings, listener);
-        clock = new DetectorClock(host, settings, patience, this::withdrawSuspicions);
+        base = Waits.unmeasured(0).with(settings);
+        patience = new Patience(host, links, base, listener);
+        clock = new DetectorClock(host, base, patience, this::withdrawSuspicions);
         prober = new Prober(self.uid(), host, links, table);
         responder = new ProbeResponder(self.peer(), host, links);
+        fitness = new FitnessCheck(host, links, table, settings);
+    }
+
+    public FitnessCheck fitness() {
+        return fitness;
     }
 
     public PeerTable table() {
@@ -88,15 +93,8 @@ public final class FailureDetector {
 
     /** Starts the heartbeats, the first within a tenth of the period, and the check for silence. */
     public void start() {
-        long checkMs = Math.max(CHECK_MS_MIN, settings.periodMs() / CHECKS_PER_HEARTBEAT);
         clock.every(Math.floorMod(host.random(), settings.periodMs() / 10 + 1), settings.periodMs(), this::beat);
-        clock.every(checkMs, checkMs, this::suspectSilentPeers);
-    }
-
-    /** Stops heartbeats and probe replies after this node's {@code Goodbye}, so that nobody waits for its exit. */
-    public void leave() {
-        responder.leave();
-        clock.stop();
+        clock.every(base.silenceCheckMs(), base.silenceCheckMs(), this::suspectSilentPeers);
     }
 
     private void beat() {
@@ -166,7 +164,7 @@ public final class FailureDetector {
     }
 
     private void suspectSilentPeers() {
-        long limitMs = host.nowMs() - settings.silenceMs();
+        long limitMs = host.nowMs() - base.silenceMs();
         table.rows(peer -> peer.monitored && peer.lastHeardMs <= limitMs)
                 .forEach(peer -> suspect(peer, FailureCause.HEARTBEATS_MISSED, Evidence.SILENCE, Source.THIS_NODE));
     }
@@ -224,13 +222,7 @@ public final class FailureDetector {
         Poll poll = new Poll(witness ->
                 links.sendUnreliable(witness, Links.NODE_GROUP, new Message.Overdue(peer.nonce, peer.node, cause)));
         peer.suspicion = new Suspicion(
-                cause,
-                evidence,
-                source,
-                poll,
-                settings,
-                peer.monitored ? peer.lastHeardMs : host.nowMs(),
-                host.nowMs());
+                cause, evidence, source, poll, base, peer.monitored ? peer.lastHeardMs : host.nowMs(), host.nowMs());
         peer.health = Health.OVERDUE;
         peer.nonce = host.random();
     }
@@ -247,21 +239,17 @@ public final class FailureDetector {
     // ---------------------------------------------------------------- rounds of probes (rule 2)
 
     private long untilNextProbeMs(Peer peer) {
-        long pauseMs = Math.max(Suspicion.overdueRoundMs(patienceMs(peer.node)), probePauseMs(peer));
+        long pauseMs = Math.max(Waits.overdueRoundMs(patienceMs(peer.node)), probePauseMs(peer));
         return peer.lastProbeMs + pauseMs - host.nowMs();
     }
 
     /** A busy peer gets fewer probes than rounds. A dead one still gets one in each of its long rounds. */
     private long probePauseMs(Peer peer) {
         long patienceMs = patienceMs(peer.node);
-        long pauseMs = repeatPauseMs(peer.node.peer());
-        if (listener.isManager(peer.node) && listener.senders(peer.node.peer()) > PROBERS_AT_FULL_RATE) {
-            // Many witnesses make up for each other's lost probes, and together could overload a living manager.
-            pauseMs = Math.max(pauseMs, Math.max(patienceMs / 2, peer.lastProbeMs - peer.suspicion.beganMs));
-        } else {
-            // One lost datagram must not exhaust the patience.
-            pauseMs = Math.min(pauseMs, patienceMs / PROBES_PER_PATIENCE_MIN);
-        }
+        long repeatMs = repeatPauseMs(peer.node.peer());
+        long pauseMs = listener.isManager(peer.node) && listener.senders(peer.node.peer()) > PROBERS_AT_FULL_RATE
+                ? Waits.sharedProbePauseMs(repeatMs, patienceMs, peer.lastProbeMs - peer.suspicion.beganMs)
+                : Waits.probePauseMs(repeatMs, patienceMs);
         return peer.health.isDead() ? Math.min(pauseMs, settings.periodMs() / 2) : pauseMs;
     }
 
@@ -326,8 +314,6 @@ public final class FailureDetector {
         } else if (peer.health.isDead()) {
             prober.probeUnlessJustProbed(peer);
             prober.probeAllAfterOutage(settings.periodMs());
-        } else if (peer.suspicion.saidGoodbye) {
-            awaitSilence(peer);
         } else {
             suspect(peer, peer.suspicion.cause, Evidence.OVERDUE, Source.THIS_NODE);
             peer.suspicion.evidence = Evidence.OVERDUE;
@@ -335,14 +321,19 @@ public final class FailureDetector {
         }
     }
 
-    /** Handles an acknowledgement or a probe reply, which shows that its sender receives as well as sends. */
+    /**
+     * Handles an acknowledgement or a probe reply, which shows that its sender receives as well as sends. A
+     * {@code Goodbye} may have overtaken it, so after a shutdown only the reply to a later probe counts.
+     */
     public void answered(PeerId from) {
         Peer peer = table.find(from);
-        if (peer == null || peer.health == Health.CONFIRMED_DEAD) {
-            return;
+        if (peer != null && (peer.death == null || peer.death.cause() != FailureCause.SHUTDOWN)) {
+            onAnswer(peer);
         }
-        if (peer.health == Health.SUSPECTED && peer.suspicion.saidGoodbye) {
-            awaitSilence(peer);
+    }
+
+    private void onAnswer(Peer peer) {
+        if (peer.health == Health.CONFIRMED_DEAD) {
             return;
         }
         peer.repeatedProbes = 0;
@@ -383,7 +374,7 @@ public final class FailureDetector {
         return wasReported;
     }
 
-    /** Handles probes, their replies, a witness's agreement and {@code Goodbye}. */
+    /** Handles probes, their replies, a witness's agreement, {@code Goodbye} and {@code Fitness}. */
     public void onMessage(PeerId from, Address address, Message message) {
         switch (message.type()) {
             case PROBE -> onProbe(from, address, (Message.Probe) message);
@@ -391,6 +382,9 @@ public final class FailureDetector {
             case PROBE_REQUEST -> responder.onRequest(from, address, (Message.ProbeRequest) message);
             case UNREACHABLE -> onAgreement(from, (Message.Unreachable) message);
             case GOODBYE -> onGoodbye(from, (Message.Goodbye) message);
+            case FITNESS ->
+                Optional.ofNullable(table.member(from))
+                        .ifPresent(member -> fitness.onMessage(member, ((Message.Fitness) message).step()));
             default -> throw new IllegalArgumentException("not a failure detection message: " + message.type());
         }
     }
@@ -424,31 +418,19 @@ public final class FailureDetector {
             if (reply.nonce() != peer.nonce) {
                 patience.onReplyLate(reply.target(), peer.firstProbeAgeMs(host.nowMs()));
             }
-            if (peer.suspicion != null && peer.node.process().isLasting()) {
-                peer.suspicion.saidGoodbye =
-                        false; // A process that has said so replies to no probe, but its successor does.
-            }
-            answered(reply.target());
+            onAnswer(peer);
         }
     }
 
+    /** A process sends nothing after its {@code Goodbye}, so there is nothing to wait for. */
     private void onGoodbye(PeerId from, Message.Goodbye goodbye) {
-        Peer peer = table.find(from);
-        if (peer != null && peer.monitored && !peer.health.isDead() && from.equals(goodbye.leaver())) {
-            suspect(peer, FailureCause.SHUTDOWN, Evidence.OVERDUE, Source.THIS_NODE);
-            peer.suspicion.saidGoodbye = true;
-            awaitSilence(peer);
-            reportUnlessQuiet(peer);
+        NodeRef leaver = table.member(from);
+        if (leaver != null && from.equals(goodbye.leaver()) && !table.isDead(leaver)) {
+            Peer peer = table.findOrAdd(leaver);
+            open(peer, FailureCause.SHUTDOWN, Evidence.CRASH, Source.THIS_NODE);
+            links.onCrashed(leaver);
+            declare(peer, leaver.process().isLasting() ? Health.PRESUMED_DEAD : Health.CONFIRMED_DEAD, true, "");
         }
-    }
-
-    /** A process that is shutting down still acknowledges messages, and is dead one round after its last. */
-    private void awaitSilence(Peer peer) {
-        peer.suspicion.strengthen(FailureCause.SHUTDOWN, Evidence.CRASH);
-        later(
-                peer,
-                peer.suspicion.beginRound(false, 0, links.resendTimerMs(peer.node)),
-                lateMs -> endRound(peer, lateMs));
     }
 
     // ---------------------------------------------------------------- witnesses and notices (rules 4 and 6)
@@ -516,9 +498,7 @@ public final class FailureDetector {
         SuspicionFacts facts = suspicion.facts(hasExited, peer.monitored, witnesses(peer));
         Optional<SuspicionFacts.Grounds> verdict = facts.grounds();
         verdict.ifPresent(grounds -> {
-            boolean isProven = hasExited
-                    ? host.hasEnded(peer.node.process())
-                    : suspicion.saidGoodbye && !peer.node.process().isLasting();
+            boolean isProven = hasExited && host.hasEnded(peer.node.process());
             if (hasExited && !isProven) {
                 reportUnlessQuiet(peer);
             }
@@ -552,7 +532,7 @@ public final class FailureDetector {
         boolean isExitEvidence =
                 !peer.node.process().isLasting() || crashed && suspicion.cause != FailureCause.FORGOTTEN;
         boolean exited = health == Health.CONFIRMED_DEAD
-                || suspicion.saidGoodbye
+                || crashed && suspicion.cause == FailureCause.SHUTDOWN
                 || isExitEvidence && host.processState(peer.node.process()) == Host.ProcessState.ENDED;
         Death death = new Death(
                 peer.node,
@@ -573,7 +553,7 @@ public final class FailureDetector {
             listener.announce(new Message.Verdict(peer.node, death.cause(), crashed, agreeing));
         }
         suspicion.hurry();
-        later(peer, Suspicion.CRASH_ROUND_MS_MIN, lateMs -> beginRound(peer));
+        later(peer, Waits.ROUND_MS_MIN, lateMs -> beginRound(peer));
         listener.onDead(death);
         if (!crashed) {
             suspectNeighbours(peer.node);

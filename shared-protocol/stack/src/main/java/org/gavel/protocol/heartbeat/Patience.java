@@ -9,9 +9,8 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
 
 /**
- * Measures how late this node and its peers are, and says how long it waits for an answer (protocol.md section 5, rule
- * 7). That is twice the link's round trip, plus the longer of {@link Waits#patienceMs} and five times the lateness of
- * the peer's probe replies.
+ * Measures how late this node and its peers are, from which {@link Waits} derives the patience (protocol.md section 5,
+ * rule 7).
  *
  * <p>In a lab, which is any cluster but a hosted event, a follower in another group than the ring allows its leader at
  * most five times its own lateness. Punctual followers therefore replace a leader that keeps stalling. There is no such
@@ -20,10 +19,6 @@ import org.gavel.protocol.link.Links;
  * lookups ({@code ForwardingBudget}, {@code LookupBudget}), so that they do not add to its load.
  */
 final class Patience {
-    /** The next stall may be this much longer than those that were seen. */
-    private static final int FACTOR = 5;
-
-    private static final int ROUND_TRIPS = 2;
     private static final int PEERS_MAX = 256;
     private static final long OWN_HALF_LIFE_MS = 10_000;
 
@@ -40,7 +35,7 @@ final class Patience {
 
     private final Host host;
     private final Links links;
-    private final HeartbeatSettings settings;
+    private final Waits base;
     private final DetectorListener listener;
     private final Lateness own = new Lateness(OWN_HALF_LIFE_MS);
     private final Lateness busy = new Lateness(OWN_HALF_LIFE_MS);
@@ -53,10 +48,10 @@ final class Patience {
     private long lastDelayMs;
     private long lastDelayEndedMs = Peer.NEVER;
 
-    Patience(Host host, Links links, HeartbeatSettings settings, DetectorListener listener) {
+    Patience(Host host, Links links, Waits base, DetectorListener listener) {
         this.host = host;
         this.links = links;
-        this.settings = settings;
+        this.base = base;
         this.listener = listener;
     }
 
@@ -67,7 +62,7 @@ final class Patience {
         // A timer that was due before the last delay ended has waited in that same delay.
         if (busyMs > 0 && nowMs - ms >= lastDelayEndedMs) {
             busy.add(nowMs - ms - lastDelayEndedMs > BUSY_WINDOW_MS ? 0 : Math.min(busyMs, lastDelayMs), nowMs);
-            lastDelayMs = Math.min(busyMs, settings.stallMs());
+            lastDelayMs = Math.min(busyMs, base.stallMs());
             lastDelayEndedMs = nowMs;
         }
     }
@@ -88,13 +83,13 @@ final class Patience {
 
     /** A delay of three heartbeats was a sleep or a freeze, and says nothing about a machine's speed. */
     private void add(Lateness lateness, long ms) {
-        if (ms < settings.silenceMs()) {
-            lateness.add(Math.min(ms, settings.stallMs()), host.nowMs());
+        if (ms < base.silenceMs()) {
+            lateness.add(Math.min(ms, base.stallMs()), host.nowMs());
         }
     }
 
     Waits waits(int members) {
-        return new Waits(settings, members, roundTripMs, own.at(host.nowMs()), busy.at(host.nowMs()));
+        return new Waits(base.settings(), members, roundTripMs, own.at(host.nowMs()), busy.at(host.nowMs()));
     }
 
     long repeatPauseMs(PeerId peer) {
@@ -104,12 +99,11 @@ final class Patience {
     }
 
     long withPeerMs(NodeRef peer) {
-        long ownMs = own.at(host.nowMs());
         Lateness known = peers.get(peer.peer());
-        long peerMs = known == null ? 0 : known.at(host.nowMs());
-        // A follower has less work than its leader, so it stalls less on an equally slow machine.
-        long creditedMs = listener.couldReplace(peer) ? Math.min(peerMs, FACTOR * ownMs) : peerMs;
-        long shortestMs = waits(listener.senders(peer.peer())).patienceMs();
-        return Math.max(shortestMs, FACTOR * creditedMs) + ROUND_TRIPS * links.roundTripMicros(peer) / 1_000;
+        return waits(listener.senders(peer.peer()))
+                .patienceMs(
+                        known == null ? 0 : known.at(host.nowMs()),
+                        listener.couldReplace(peer),
+                        links.roundTripMicros(peer) / 1_000);
     }
 }

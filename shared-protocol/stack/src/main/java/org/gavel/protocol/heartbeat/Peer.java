@@ -62,7 +62,7 @@ final class Peer {
             return false;
         }
         hintPauseMs = nowMs - nextHintMs > HINTS_FORGIVEN_MS
-                ? Suspicion.CRASH_ROUND_MS_MIN
+                ? Waits.ROUND_MS_MIN
                 : Math.min(HINT_PAUSE_MS_MAX, 4 * hintPauseMs);
         nextHintMs = nowMs + hintPauseMs;
         return true;

@@ -131,6 +131,12 @@ public final class PeerTable implements PeerHealth {
         return row.monitored || members.containsKey(row.node.peer());
     }
 
+    /** Returns the peer if it is monitored or a member of this node's groups, and otherwise null. */
+    NodeRef member(PeerId peer) {
+        Peer row = find(peer);
+        return row != null && row.monitored ? row.node : members.get(peer);
+    }
+
     Collection<NodeRef> members() {
         return members.values();
     }

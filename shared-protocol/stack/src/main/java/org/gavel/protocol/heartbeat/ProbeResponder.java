@@ -28,7 +28,6 @@ final class ProbeResponder {
     private final Map<Long, Relay> byNonce = new LinkedHashMap<>();
     /** The relayed probes that have provoked no crash hint yet, by their nonces, with their targets. */
     private final Map<Long, PeerId> targets = BoundedCollections.map(RELAYS_MAX);
-    private boolean leaving;
 
     ProbeResponder(PeerId self, Host host, Links links) {
         this.self = self;
@@ -36,16 +35,9 @@ final class ProbeResponder {
         this.links = links;
     }
 
-    /** From now on it answers for itself no more. */
-    void leave() {
-        leaving = true;
-    }
-
     /** Answers with who is here: whoever asked for another start learns that it is gone from this address. */
     void onProbe(PeerId from, Address address, Message.Probe probe) {
-        if (!leaving) {
-            links.sendUnreliable(address, from, Links.NODE_GROUP, new Message.ProbeReply(probe.nonce(), self));
-        }
+        links.sendUnreliable(address, from, Links.NODE_GROUP, new Message.ProbeReply(probe.nonce(), self));
     }
 
     void onRequest(PeerId from, Address address, Message.ProbeRequest request) {

@@ -48,7 +48,7 @@ final class Prober {
     }
 
     void probeUnlessJustProbed(Peer peer) {
-        if (host.nowMs() - peer.lastProbeMs >= Suspicion.CRASH_ROUND_MS_MIN) {
+        if (host.nowMs() - peer.lastProbeMs >= Waits.ROUND_MS_MIN) {
             probe(peer, false, 0);
         }
     }

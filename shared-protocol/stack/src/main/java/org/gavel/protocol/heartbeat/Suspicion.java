@@ -28,9 +28,6 @@ final class Suspicion {
         NOTICE
     }
 
-    static final long CRASH_ROUND_MS_MIN = 50;
-
-    private static final int ROUNDS_PER_PATIENCE = 8;
     private static final int QUIET_ROUNDS = 2;
     private static final int RELAYS_AFTER_CRASH = 2;
 
@@ -45,9 +42,6 @@ final class Suspicion {
 
     /** When the suspicion was reported, after its quiet rounds, or null. */
     Long reportedMs;
-    /** Whether the peer's own {@code Goodbye} has arrived. */
-    boolean saidGoodbye;
-
     /** Whether the peer has sent anything meanwhile. It is then either deaf or overloaded. */
     boolean sending;
 
@@ -57,7 +51,7 @@ final class Suspicion {
     int probesTraced;
     int probesRelayed;
 
-    private final HeartbeatSettings settings;
+    private final Waits base;
     private final long lastHeardMs;
     private final Set<Source> crashReporters = EnumSet.noneOf(Source.class);
     private final Set<PeerId> relaysWithHints = new HashSet<>();
@@ -74,18 +68,12 @@ final class Suspicion {
     private long turnsWaited;
 
     Suspicion(
-            FailureCause cause,
-            Evidence evidence,
-            Source source,
-            Poll poll,
-            HeartbeatSettings settings,
-            long lastHeardMs,
-            long nowMs) {
+            FailureCause cause, Evidence evidence, Source source, Poll poll, Waits base, long lastHeardMs, long nowMs) {
         this.cause = cause;
         this.evidence = evidence;
         this.source = source;
         this.poll = poll;
-        this.settings = settings;
+        this.base = base;
         this.lastHeardMs = lastHeardMs;
         beganMs = nowMs;
     }
@@ -104,21 +92,17 @@ final class Suspicion {
         crashReporters.add(reporter);
     }
 
-    static long overdueRoundMs(long patienceMs) {
-        return (patienceMs + ROUNDS_PER_PATIENCE - 1) / ROUNDS_PER_PATIENCE;
-    }
-
     /** Begins a round, and returns its length. */
     long beginRound(boolean isDead, long patienceMs, long resendMs) {
-        long shortestMs = overdueRoundMs(patienceMs);
+        long shortestMs = Waits.overdueRoundMs(patienceMs);
         relaysWithHints.clear();
         if (isDead || exhausted && evidence == Evidence.OVERDUE && unansweredMs >= patienceMs + 2 * shortestMs) {
-            roundMs = Math.max(shortestMs, Math.min(2 * roundMs, isDead ? settings.periodMs() : settings.patienceMs()));
+            roundMs = base.doubledRoundMs(roundMs, patienceMs, isDead);
         } else {
             roundMs = switch (evidence) {
-                case SILENCE -> settings.aloneMs() / 2;
+                case SILENCE -> base.silenceRoundMs();
                 case OVERDUE -> shortestMs;
-                case CRASH -> Math.min(settings.aloneMs(), Math.max(CRASH_ROUND_MS_MIN, 2 * resendMs));
+                case CRASH -> base.crashRoundMs(resendMs);
             };
         }
         return roundMs;
@@ -131,9 +115,9 @@ final class Suspicion {
      * @return how much of the round remains, if that has changed
      */
     OptionalLong onRelaysHint(PeerId relay, long elapsedMs, long roundTripMs) {
-        long shorterMs = Math.max(CRASH_ROUND_MS_MIN, Math.max(2 * elapsedMs, roundTripMs));
+        long shorterMs = Math.max(base.crashRoundMs(elapsedMs), roundTripMs);
         boolean isLast = relaysWithHints.add(relay) && relaysWithHints.size() == RELAYS_AFTER_CRASH;
-        if (!isLast || evidence != Evidence.CRASH || saidGoodbye || shorterMs >= roundMs) {
+        if (!isLast || evidence != Evidence.CRASH || shorterMs >= roundMs) {
             return OptionalLong.empty();
         }
         roundMs = shorterMs;
@@ -154,7 +138,7 @@ final class Suspicion {
         rounds++;
         lastRoundEndMs = nowMs;
         polledMs += roundMs;
-        if (polledMs >= Math.max(settings.periodMs(), 2 * patienceMs)) {
+        if (polledMs >= base.agreementMs(patienceMs)) {
             polledMs = 0;
             poll.expire();
         }
@@ -196,17 +180,15 @@ final class Suspicion {
         if (evidence == Evidence.CRASH) {
             return RELAYS_AFTER_CRASH;
         }
-        return nowMs >= aloneAtMs() - settings.aloneMs() && (exhausted || evidence == Evidence.SILENCE) ? 1 : 0;
+        return nowMs >= aloneAtMs() - base.aloneMs() && (exhausted || evidence == Evidence.SILENCE) ? 1 : 0;
     }
 
     private long aloneAtMs() {
-        return Math.max(lastHeardMs + settings.silenceMs(), beganMs + settings.aloneMs())
-                + (sending ? settings.silenceMs() : 0);
+        return Math.max(lastHeardMs + base.silenceMs(), beganMs + base.aloneMs()) + (sending ? base.silenceMs() : 0);
     }
 
     /**
      * Sums up the evidence. Time counts only up to the end of the last round, because this node may have stalled since.
-     * A process that is shutting down is left to fall silent, whatever others have noticed.
      */
     SuspicionFacts facts(boolean hasExited, boolean isMonitored, List<NodeRef> witnesses) {
         long agreeing = witnesses.stream()
@@ -216,7 +198,7 @@ final class Suspicion {
         return new SuspicionFacts(
                 evidence,
                 hasExited,
-                !saidGoodbye && crashReporters.containsAll(Set.of(Source.THIS_NODE, Source.NOTICE)),
+                crashReporters.containsAll(Set.of(Source.THIS_NODE, Source.NOTICE)),
                 unansweredMs > 0 && unansweredMs >= roundMs,
                 isQuiet() ? 0 : agreeing + (exhausted ? 1 : 0),
                 witnesses.size() + 1,

@@ -26,7 +26,8 @@ import org.gavel.protocol.identity.Address;
  * datagram takes at most one relay. Watchers take no detours, so they show what their own machine can reach.
  *
  * <p>After 400 ms without an answer, a {@code PathCheck} goes directly and through relays. Each round of checks goes
- * through three machines, first those that were tried longest ago, and through the relay that worked last.
+ * through three machines, first those that were tried longest ago, and through the relay that worked last. A client's
+ * round goes through all its relays.
  */
 final class Detours {
     /** A peer is checked after this long without an answer, which is more than lost datagrams usually explain. */
@@ -43,8 +44,8 @@ final class Detours {
     private static final long LATENESS_HALF_LIFE_MS = 30_000;
     /** Unanswered questions that are further apart than this do not add up. */
     private static final long GAP_MS_MAX = 2_000;
-    /** A detour is given up after this many unanswered checks. */
-    private static final int MISSED_MAX = 3;
+    /** A detour is given up after this many unanswered checks. At 20 % loss, only two in five are answered. */
+    private static final int MISSED_MAX = 10;
 
     private static final int MACHINES_PER_ROUND = 3;
 
@@ -106,7 +107,7 @@ final class Detours {
         if (path == null || path.relay == null) {
             return null;
         }
-        checkIfDue(peer, path, null);
+        checkIfDue(peer, path);
         return path.relay;
     }
 
@@ -132,7 +133,7 @@ final class Detours {
         }
         path.askedMs = nowMs;
         if (nowMs - path.unansweredSinceMs >= path.patienceMs(nowMs)) {
-            checkIfDue(peer, path, null);
+            checkIfDue(peer, path);
         }
     }
 
@@ -164,12 +165,14 @@ final class Detours {
         }
     }
 
-    /** The peer uses a detour, so it is alive, and this endpoint may need one for its answers at once. */
+    /** The peer's check has passed through this relay in both directions, so the answers take it too. */
     void onRelayedMessage(Address peer, Address relay) {
         Path path = paths.computeIfAbsent(peer, address -> new Path());
         if (path.relay == null) {
+            path.relay = relay;
+            path.lastRelay = relay;
+            path.missed = 0;
             path.nextRoundMs = Math.min(path.nextRoundMs, path.lastRoundMs + ROUND_MS);
-            checkIfDue(peer, path, relay);
         }
     }
 
@@ -190,7 +193,7 @@ final class Detours {
     }
 
     /** Checks the direct path and the last relay. Other relays are checked only while that one does not answer. */
-    private void checkIfDue(Address peer, Path path, Address suggested) {
+    private void checkIfDue(Address peer, Path path) {
         if (host.nowMs() < path.nextRoundMs) {
             return;
         }
@@ -200,9 +203,8 @@ final class Detours {
         Set<Address> checked = new LinkedHashSet<>();
         checked.add(null);
         checked.add(path.lastRelay);
-        checked.add(suggested);
-        if (suggested == null && (path.relay == null || path.missed > 0)) {
-            List<Address> chosen = candidates(peer, path);
+        if (path.relay == null || path.missed > 0) {
+            List<Address> chosen = isClient() ? usable(peer).toList() : candidates(peer, path);
             checked.addAll(chosen);
             if (WIDE_ROUNDS.contains(path.missed)) {
                 usable(peer)
@@ -220,14 +222,16 @@ final class Detours {
         checked.forEach(relay -> sendCheck.accept(peer, relay));
     }
 
-    /**
-     * A search that finds nothing slows down, because the peer is probably dead and each check burdens a relay. A
-     * client first tries all of its few relays. A member does not, because many members may be searching at once.
-     */
+    /** A search that finds nothing slows down, because the peer is probably dead and each check burdens a relay. */
     private long searchPauseMs(Path path) {
         int rounds = path.lastRelay == null ? path.missed : path.missed - MISSED_MAX;
-        int roundsPerSweep = isRelay(host.address()) ? 1 : 1 + relays.get().size() / MACHINES_PER_ROUND;
-        return Math.min(SEARCH_MS_MAX, Math.max(1, rounds / roundsPerSweep) * SEARCH_MS);
+        long pauseMs = isClient() ? (1 + rounds / MISSED_MAX) * SEARCH_MS / 2 : Math.max(1, rounds) * SEARCH_MS;
+        return Math.min(SEARCH_MS_MAX, pauseMs);
+    }
+
+    /** A client has few relays, and a person is waiting for it. Many members may be searching at once. */
+    private boolean isClient() {
+        return !isRelay(host.address());
     }
 
     /**

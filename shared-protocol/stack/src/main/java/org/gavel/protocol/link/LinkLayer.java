@@ -317,6 +317,11 @@ public final class LinkLayer implements Links, DatagramReceiver {
         return links;
     }
 
+    /** Drops everything that is sent from now on. */
+    public void stopSending() {
+        outlet.close();
+    }
+
     @Override
     public void close(NodeRef peer) {
         Link link = links.find(peer.peer());
@@ -381,6 +386,11 @@ public final class LinkLayer implements Links, DatagramReceiver {
     @Override
     public void onCrashed(NodeRef peer) {
         detours.onCrashed(current(peer).address());
+    }
+
+    @Override
+    public boolean isDirect(NodeRef peer) {
+        return !detours.isUnanswered(current(peer).address());
     }
 
     @Override

@@ -54,6 +54,11 @@ public interface Links {
     /** Names the nodes through which a peer may be reached if the direct path to it fails, the most promising one first. */
     default void relays(List<NodeRef> nodes) { }
 
+    /** Returns false while the direct path to this peer is known to fail, whether or not there is a detour. */
+    default boolean isDirect(NodeRef peer) {
+        return true;
+    }
+
     /** Gives the peer up: the link closes, what was not acknowledged is reported undelivered. */
     void close(NodeRef peer);
 

@@ -20,6 +20,7 @@ final class Outlet {
     private final Detours detours;
     private final Impairment impairment;
     private int fragmented;
+    private boolean closed;
     /** The receiver that the header in the buffer names. */
     private PeerId addressee;
 
@@ -31,6 +32,10 @@ final class Outlet {
         this.self = self;
         this.cluster = cluster;
         this.tally = tally;
+    }
+
+    void close() {
+        closed = true;
     }
 
     void data(Link link, SendUnit unit) {
@@ -134,14 +139,17 @@ final class Outlet {
     }
 
     private void send(Address to, Address relay, int length) {
-        if (impairment.dropsTo(addressee)) {
+        if (closed || impairment.dropsTo(addressee)) {
             return;
         }
         if (!host.isSealed()) {
             DatagramCodec.protect(buffer, length);
         }
         if (relay != null) {
-            along(relay, null, new Message.Relay(to, Arrays.copyOf(buffer, length)));
+            // A detour has two chances to lose a datagram, so it gets two copies.
+            Message request = new Message.Relay(to, Arrays.copyOf(buffer, length));
+            along(relay, null, request);
+            along(relay, null, request);
             return;
         }
         tally.sent++;

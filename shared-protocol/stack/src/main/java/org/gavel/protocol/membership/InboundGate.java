@@ -37,6 +37,10 @@ final class InboundGate implements DatagramReceiver {
         open = true;
     }
 
+    void close() {
+        open = false;
+    }
+
     /** Checks the disk. This is called once in every heartbeat period. */
     void beat() {
         long current = context.host().store().writeInProgress();

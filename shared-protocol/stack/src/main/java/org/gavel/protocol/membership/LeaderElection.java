@@ -59,6 +59,9 @@ public abstract class LeaderElection {
     private LastLeader last;
     private boolean wasLeaderQuiet;
     private boolean isLeaderPaused;
+    private boolean isNominated;
+    /** Until then, this node takes part in elections only if it reaches a quorum without detours. */
+    private long standsBackUntilMs = Long.MIN_VALUE;
     /** Receives the start of each election in the place of the pre-vote, or is null. */
     private Consumer<Runnable> insteadOfPreVote;
 
@@ -98,6 +101,11 @@ public abstract class LeaderElection {
 
     /** Called with the view that another member has named. */
     protected abstract void onViewSeen(NodeRef sender, ViewId view);
+
+    /** Returns true if this node is still waiting to be admitted, and so cannot start an election. */
+    protected boolean isJoining() {
+        return false;
+    }
 
     /** Returns true if any leader would send this node a heartbeat in every period. */
     protected boolean expectsHeartbeats() {
@@ -139,8 +147,7 @@ public abstract class LeaderElection {
 
     /** Returns true if the leader has acted as one within three heartbeats. */
     public final boolean hasRecentLeader() {
-        return context.host().nowMs() - lastLedMs
-                <= context.settings().timeouts().silenceMs();
+        return context.host().nowMs() - lastLedMs <= context.settings().waits().silenceMs();
     }
 
     /**
@@ -216,7 +223,7 @@ public abstract class LeaderElection {
         leader = Uid.NOBODY;
         awaitLeader();
         if (hadLeader) {
-            preVote.onLeaderLost();
+            preVote.reconsiderRefusals();
             onLeaderLost.run();
         }
         probeSuccessors();
@@ -224,7 +231,7 @@ public abstract class LeaderElection {
             insteadOfPreVote.accept(() -> begin(reason));
         } else if (preVote.isWaiting()) {
             preVote.passIfGranted();
-        } else if (!lcr.isRunning() && status().candidate()) {
+        } else if (!lcr.isRunning() && status().candidate() && !standsBack()) {
             preVote.request(() -> begin(reason));
         }
     }
@@ -286,6 +293,7 @@ public abstract class LeaderElection {
         succession.onLeader(last, last.cause(lastLedMs));
         leader = uid;
         isLeaderPaused = false;
+        isNominated = false;
         last = new LastLeader(context, uid, epoch);
         lastLedMs = context.host().nowMs();
         elected = uid;
@@ -325,6 +333,10 @@ public abstract class LeaderElection {
 
     /** Handles a failover for which this node has found no quorum. */
     public final void onTakeOverFailed() {
+        if (isNominated) {
+            isNominated = false;
+            standsBackUntilMs = context.host().nowMs() + waits().standBackMs();
+        }
         lcr.onNoQuorum();
         onOwnEpochEnded();
     }
@@ -388,8 +400,12 @@ public abstract class LeaderElection {
         if (leader() == null) {
             onViewSeen(sender, beat.view());
         } else if (isLedBy(sender) && !beat.members().isEmpty()) {
+            boolean hasJustPaused = beat.paused() && !isLeaderPaused;
             isLeaderPaused = beat.paused();
             lastLedMs = context.host().nowMs();
+            if (hasJustPaused) {
+                preVote.reconsiderRefusals();
+            }
         } else if (isLedBy(sender) && !hasRecentLeader()) {
             elect(sender + " is no longer the " + office);
         }
@@ -400,11 +416,29 @@ public abstract class LeaderElection {
      * around the few members that it reaches, and be nominated in vain again and again.
      */
     private boolean reachesQuorum() {
-        return !group.isPausedLeader()
-                && group.isQuorumWith(preVote.voters().stream()
-                        .filter(voter -> !health.isDead(voter))
-                        .map(NodeRef::peer)
-                        .collect(Collectors.toSet()));
+        return !group.isPausedLeader() && isQuorum(voter -> !health.isDead(voter)) && !standsBack();
+    }
+
+    /** A half-connected nominee that has failed lets the others try, because it would win every election. */
+    private boolean standsBack() {
+        return context.host().nowMs() < standsBackUntilMs && !isQuorum(context.links()::isDirect);
+    }
+
+    /**
+     * A leader stays out of an election that a quorum has begun because it cannot reach that leader. Otherwise each
+     * member that has presumed it dead would restart the election. A new leader may still meet the rivals of its own.
+     */
+    private boolean isBeingReplaced(Message message) {
+        return message instanceof Message.Token token
+                && token.epoch() > group.epoch()
+                && group.isServing()
+                && !lcr.isRunning()
+                && context.host().nowMs() - electedAtMs >= waits().takeOverMs();
+    }
+
+    private boolean isQuorum(Predicate<NodeRef> counts) {
+        return group.isQuorumWith(
+                preVote.voters().stream().filter(counts).map(NodeRef::peer).collect(Collectors.toSet()));
     }
 
     /** Handles the messages of pre-votes and of LCR. */
@@ -421,7 +455,7 @@ public abstract class LeaderElection {
             preVote.onQuestion(sender, question);
         } else if (message instanceof Message.PreVoteReply reply) {
             preVote.onReply(sender, reply);
-        } else if (reachesQuorum()) {
+        } else if (reachesQuorum() && !isBeingReplaced(message)) {
             if (message instanceof Message.Token token) {
                 onViewSeen(sender, token.view());
                 installRing();
@@ -439,6 +473,7 @@ public abstract class LeaderElection {
     private final class Nominations implements ElectionListener {
         @Override
         public void onNominated(long epoch) {
+            isNominated = true;
             succession.onNominated(lcr.result());
             // A race between two elections leaves a gap of one, and a failover may begin a new generation.
             long highest = group.highestEpoch();
@@ -490,7 +525,7 @@ public abstract class LeaderElection {
 
             } else if (group.role() == GroupStatus.Role.CANDIDATE) {
                 return; // This node's own failover is still making progress, or its own timeout would have ended it.
-            } else if (lcr.isRunning() || !preVote.isWaiting()) {
+            } else if (!isJoining() && !standsBack() && (lcr.isRunning() || !preVote.isWaiting())) {
                 preVote.request(() -> {
                     installRing();
                     retry.run();

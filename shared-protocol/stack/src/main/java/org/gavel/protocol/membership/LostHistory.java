@@ -30,7 +30,7 @@ final class LostHistory {
             return;
         }
         long nowMs = context.host().nowMs();
-        long silenceMs = context.settings().timeouts().silenceMs();
+        long silenceMs = context.settings().waits().silenceMs();
         if (lastMs < nowMs - silenceMs) {
             firstMs = nowMs;
         }

@@ -48,6 +48,11 @@ public final class ManagerElection extends LeaderElection {
     }
 
     @Override
+    protected boolean isJoining() {
+        return !ring.isMember(context().self().peer());
+    }
+
+    @Override
     protected boolean expectsHeartbeats() {
         return ring.hasThisNode();
     }

@@ -126,26 +126,38 @@ public final class ManagerRole {
     }
 
     void beat() {
-        RingView view = ring.view();
-        if (!serving || view == null) {
+        if (!serving || ring.view() == null) {
             return;
         }
+        Message beat = heartbeat();
+        otherMembers().forEach(node -> ring.links().sendUnreliable(node, Links.RING_GROUP, beat));
+        otherRings.beat();
+        duties.beat(this::reviewViewSoon);
+    }
+
+    /** The members that this manager still reaches can replace it only when they all know that it has no quorum. */
+    void onPaused() {
+        if (serving && ring.view() != null && ring.group().isPausedLeader()) {
+            Message beat = heartbeat();
+            otherMembers().filter(node -> !context.health().isDead(node)).forEach(node -> ring.links()
+                    .send(node, Links.RING_GROUP, beat));
+        }
+    }
+
+    private Stream<NodeRef> otherMembers() {
+        return ring.view().nodes().stream().filter(node -> !context.isSelf(node));
+    }
+
+    private Message heartbeat() {
         ReplicatedGroup log = ring.group();
-        Message.Heartbeat beat = new Message.Heartbeat(
-                view.id(),
+        return new Message.Heartbeat(
+                ring.view().id(),
                 log.epoch(),
                 log.lastIndex(),
                 log.committedIndex(),
                 0,
                 List.of(context.self().uid()),
                 log.isPausedLeader());
-        for (NodeRef node : view.nodes()) {
-            if (!context.isSelf(node)) {
-                ring.links().sendUnreliable(node, Links.RING_GROUP, beat);
-            }
-        }
-        otherRings.beat();
-        duties.beat(this::reviewViewSoon);
     }
 
     // ---------------------------------------------------------------- joining nodes

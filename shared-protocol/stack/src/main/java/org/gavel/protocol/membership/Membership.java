@@ -1,12 +1,16 @@
 package org.gavel.protocol.membership;
 
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.ToLongFunction;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.context.RingControl;
 import org.gavel.protocol.discovery.Discovery;
 import org.gavel.protocol.discovery.DiscoveryListener;
 import org.gavel.protocol.election.ElectionResult;
+import org.gavel.protocol.heartbeat.Waits;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
@@ -24,18 +28,6 @@ import org.gavel.protocol.wire.Message;
  * {@code ManagerRole} is the manager's side of the admission.
  */
 public final class Membership {
-    /** A joining node repeats its request after this time. */
-    private static final long JOIN_PERIOD_MS = 1_000;
-
-    /** A node that has heard no member for this long bootstraps a ring. */
-    private static final long BOOTSTRAP_AFTER_MS = 1_000;
-
-    /**
-     * A ring that is silent for this long is gone, perhaps before it admitted anybody. Its members would answer every
-     * Hello, and its manager would announce it with every heartbeat.
-     */
-    private static final long SILENCE_MS = 5_000;
-
     /** How far the node is on its way into a ring. Statuses contain these names. */
     public enum Phase {
         /** It broadcasts, and knows no manager. */
@@ -93,10 +85,14 @@ public final class Membership {
         SILENCE
     }
 
+    /** A running wait. It is measured again when it ends, because this node may have found itself busier by then. */
+    private record Wait(long sinceMs, ToLongFunction<Waits> length) {}
+
     private final NodeContext context;
     private final Listener listener;
     private final RingControl control;
     private final Timers<Timer> timers;
+    private final Map<Timer, Wait> running = new EnumMap<>(Timer.class);
     private final Discovery discovery;
     private final Bootstrap bootstrap;
 
@@ -147,6 +143,11 @@ public final class Membership {
         return phase == Phase.SEARCHING && listener.boundTo() != 0;
     }
 
+    /** Returns true if this node is asking that manager for admission. */
+    boolean isAsking(PeerId peer) {
+        return phase == Phase.JOINING && manager != null && manager.peer().equals(peer);
+    }
+
     /** Returns true if a later incarnation has this node's place in the ring. */
     public boolean isReplaced() {
         return isReplaced;
@@ -186,7 +187,7 @@ public final class Membership {
         logId = storedLogId;
         foundation = storedFoundation;
         discovery.start();
-        timers.set(Timer.SILENCE, SILENCE_MS);
+        await(Timer.SILENCE, Waits::ringSilenceMs);
     }
 
     /** Leaves the ring and searches again, as after an eviction or a dissolution. */
@@ -207,7 +208,7 @@ public final class Membership {
         discovery.forgetSearchers();
         timers.cancelAll();
         discovery.start();
-        timers.set(Timer.BOOTSTRAP, BOOTSTRAP_AFTER_MS);
+        await(Timer.BOOTSTRAP, Waits::searchMs);
         trace(TraceKind.SEARCHING, "searches for a ring: " + reason);
     }
 
@@ -219,7 +220,7 @@ public final class Membership {
                 TraceKind.FOUNDING,
                 "no ring responded; bootstraps a new one with " + Plurals.count(others, "other node"));
         bootstrap.start();
-        timers.set(Timer.BOOTSTRAP, BOOTSTRAP_AFTER_MS * 3);
+        await(Timer.BOOTSTRAP, Waits::bootstrapMs);
     }
 
     private void becomeJoining(NodeRef newManager, long newFoundation) {
@@ -233,8 +234,8 @@ public final class Membership {
             logId = context.randomId();
             listener.onJoining(logId, foundation);
         }
-        timers.set(Timer.JOIN_PATIENCE, context.settings().timeouts().joinPatienceMs());
-        timers.set(Timer.SILENCE, SILENCE_MS);
+        await(Timer.JOIN_PATIENCE, Waits::joinPatienceMs);
+        await(Timer.SILENCE, Waits::ringSilenceMs);
         askToJoin();
     }
 
@@ -269,7 +270,7 @@ public final class Membership {
                 reset("the ring has gone through many generations since this node began to join it");
                 return;
             }
-            timers.set(Timer.SILENCE, SILENCE_MS);
+            await(Timer.SILENCE, Waits::ringSilenceMs);
         }
         if (itsManager == null) {
             awaitManager();
@@ -300,14 +301,14 @@ public final class Membership {
         }
         if (phase == Phase.SEARCHING) {
             isRingHeard = true;
-            timers.set(Timer.BOOTSTRAP, SILENCE_MS);
+            await(Timer.BOOTSTRAP, Waits::ringSilenceMs);
         }
     }
 
     private void askToJoin() {
         if (phase == Phase.JOINING && manager != null) {
             sendJoinRequest(manager);
-            timers.set(Timer.JOIN, JOIN_PERIOD_MS);
+            await(Timer.JOIN, Waits::searchMs);
         }
     }
 
@@ -320,7 +321,9 @@ public final class Membership {
         boolean isForMembers = message instanceof Message.Token
                 || message instanceof Message.Prepare
                 || message instanceof Message.Heartbeat;
-        if (phase == Phase.JOINING && isForMembers && (manager == null || !sender.sameStart(manager))) {
+        if (isAsking(sender.peer())) {
+            await(Timer.SILENCE, Waits::ringSilenceMs);
+        } else if (phase == Phase.JOINING && isForMembers) {
             sendJoinRequest(sender);
         }
     }
@@ -381,7 +384,7 @@ public final class Membership {
         if (isWaitingForOwnRing()) {
             trace(TraceKind.BOUND, "stores users' data and waits for the ring that it belongs to");
             isOwnRingSilent = true;
-            timers.set(Timer.BOOTSTRAP, SILENCE_MS);
+            await(Timer.BOOTSTRAP, Waits::ringSilenceMs);
         } else if (phase == Phase.SEARCHING && mayBootstrap()) {
             becomeBootstrapping();
         } else if (phase == Phase.FOUNDING) {
@@ -401,7 +404,31 @@ public final class Membership {
 
     // ---------------------------------------------------------------- timers and finds
 
+    /** Returns how many nodes may be searching or joining together with this one. */
+    int crowd() {
+        return phase == Phase.MEMBER
+                ? listener.members().size()
+                : discovery.searchers().size();
+    }
+
+    private Waits waits() {
+        return context.detector().waits(crowd());
+    }
+
+    private void await(Timer timer, ToLongFunction<Waits> length) {
+        running.put(timer, new Wait(context.host().nowMs(), length));
+        timers.set(timer, length.applyAsLong(waits()));
+    }
+
     private void onTimer(Timer timer) {
+        Wait wait = running.get(timer);
+        long leftMs = wait.sinceMs()
+                + wait.length().applyAsLong(waits())
+                - context.host().nowMs();
+        if (leftMs > 0) {
+            timers.set(timer, leftMs);
+            return;
+        }
         switch (timer) {
             case BOOTSTRAP -> onBootstrapDue();
             case JOIN -> askToJoin();
@@ -414,7 +441,7 @@ public final class Membership {
                         "the manager has not admitted this node; listens for another manager");
             case SILENCE -> {
                 if (listener.hasUsersData()) {
-                    timers.set(Timer.SILENCE, SILENCE_MS); // The remaining members may need its replica.
+                    await(Timer.SILENCE, Waits::ringSilenceMs); // The remaining members may need its replica.
                 } else {
                     reset("the ring that it was joining has stopped responding");
                 }
@@ -424,8 +451,11 @@ public final class Membership {
 
     private final class Finds implements DiscoveryListener {
         @Override
-        public long memberPauseMs() {
-            return context.detector().waits(listener.members().size()).helloMs();
+        public boolean isHelloDue(long sinceLastMs) {
+            boolean hearsRing = phase == Phase.JOINING
+                    && manager != null
+                    && context.host().nowMs() - running.get(Timer.SILENCE).sinceMs() < waits().ringSilenceMs() / 2;
+            return !hearsRing && sinceLastMs >= waits().helloMs();
         }
 
         @Override
@@ -438,7 +468,9 @@ public final class Membership {
          */
         @Override
         public void onBoundNodeFound(NodeRef node) {
-            if (awaited == null || awaited.sameStart(node) || context.host().nowMs() - awaitedHeardMs > SILENCE_MS) {
+            if (awaited == null
+                    || awaited.sameStart(node)
+                    || context.host().nowMs() - awaitedHeardMs > waits().ringSilenceMs()) {
                 awaited = node;
                 awaitedHeardMs = context.host().nowMs();
             }

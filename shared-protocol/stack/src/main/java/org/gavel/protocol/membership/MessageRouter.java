@@ -46,6 +46,7 @@ public final class MessageRouter {
         on(Message.Overdue.class, this::onOverdue);
         on(Message.Unreachable.class, this::toDetector);
         on(Message.Goodbye.class, this::toDetector);
+        on(Message.Fitness.class, this::toDetector);
         on(Message.ProbeReply.class, this::onProbeReply);
         on(Message.Verdict.class, (from, notice) -> participant.onFailureNotice(notice));
         on(Message.Forgotten.class, (from, forgotten) -> participant.onForgotten(from.peer(), forgotten.node()));

@@ -36,11 +36,6 @@ public interface OtherGroups {
         return false;
     }
 
-    /** Returns true if this node follows a leader, which then monitors it in the manager's place. */
-    default boolean followsLeader() {
-        return false;
-    }
-
     /** Returns the members of all groups that include this peer. */
     default List<NodeRef> membersWith(PeerId peer) {
         return List.of();

@@ -259,16 +259,21 @@ final class PreVote {
         }
     }
 
-    /** Answers the nodes that noticed the leader's failure first, so that they need not wait for their next round. */
-    void onLeaderLost() {
+    /**
+     * Answers the nodes that were first to notice that the leader has failed or has no quorum, so that they need not
+     * wait for their next round.
+     */
+    void reconsiderRefusals() {
         Map<NodeRef, Refusal> refusals = new LinkedHashMap<>(refused);
-        refused.clear();
         long oldestMs = context.host().nowMs() - context.settings().heartbeatMs();
         refusals.forEach((asker, refusal) -> {
             if (refusal.question().epoch() >= group.epoch() && refusal.atMs() >= oldestMs) {
                 onQuestion(asker, refusal.question());
             }
         });
+        if (election.leader() == null) {
+            refused.clear();
+        }
     }
 
     void onReply(NodeRef voter, Message.PreVoteReply reply) {

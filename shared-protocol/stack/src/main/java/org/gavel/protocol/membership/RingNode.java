@@ -10,7 +10,6 @@ import org.gavel.protocol.heartbeat.Death;
 import org.gavel.protocol.heartbeat.DetectorListener;
 import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.heartbeat.Health;
-import org.gavel.protocol.heartbeat.HeartbeatSettings;
 import org.gavel.protocol.host.DatagramReceiver;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Address;
@@ -33,6 +32,9 @@ import org.gavel.protocol.wire.Message;
  * <p>It knows nothing of what the state machine does. {@code RingMember} is the simplest program on top of it.
  */
 public final class RingNode<S extends RingMachine> {
+    /** Nobody acknowledges a {@code Goodbye}, so it is sent this many times. */
+    private static final int GOODBYES = 3;
+
     private final RingControl control;
     private final LinkLayer links;
     private final FailureDetector detector;
@@ -51,10 +53,11 @@ public final class RingNode<S extends RingMachine> {
         host.operators().enforce();
         NodeRef self = new NodeRef(
                 settings.uid(), settings.incarnation(), host.address(), settings.name(), settings.process());
-        HeartbeatSettings timeouts = settings.timeouts();
-        LinkSettings linkSettings = LinkSettings.DEFAULTS.withUnacknowledgedMs(timeouts.unacknowledgedMs());
+        LinkSettings linkSettings =
+                LinkSettings.DEFAULTS.withUnacknowledgedMs(settings.waits().unacknowledgedMs());
         links = new LinkLayer(host, self, settings.cluster(), new LinkEvents(), linkSettings);
-        detector = new FailureDetector(self, host, links, new DetectorEvents(), timeouts);
+        detector = new FailureDetector(
+                self, host, links, new DetectorEvents(), settings.waits().settings());
         context = NodeContext.of(settings, self, host, links, detector, control);
         participant = new RingParticipant<>(context, control, newState);
         router = new MessageRouter(context, participant);
@@ -99,16 +102,22 @@ public final class RingNode<S extends RingMachine> {
         gate.open();
     }
 
-    /** Announces a graceful shutdown, so that the others need not wait for a timeout. The process exits afterwards. */
+    /**
+     * Announces a graceful shutdown at the end of this event-loop iteration. The node then neither receives nor sends,
+     * so the others can replace it at once, however long its process takes to exit.
+     */
     public void announceShutdown() {
-        detector.leave();
-        participant.application().onShutdown();
-        if (participant.view() != null) {
+        gate.close();
+        context.host().atFlush(() -> {
+            participant.application().onShutdown();
             Message goodbye = new Message.Goodbye(context.self().peer());
-            participant.view().nodes().stream()
-                    .filter(node -> !context.isSelf(node))
-                    .forEach(node -> links.sendUnreliable(node, Links.NODE_GROUP, goodbye));
-        }
+            for (int i = 0; i < GOODBYES && participant.view() != null; i++) {
+                participant.view().nodes().stream()
+                        .filter(node -> !context.isSelf(node))
+                        .forEach(node -> links.sendUnreliable(node, Links.NODE_GROUP, goodbye));
+            }
+            links.stopSending();
+        });
     }
 
     // ---------------------------------------------------------------- messages

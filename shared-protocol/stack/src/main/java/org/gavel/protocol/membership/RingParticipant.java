@@ -149,6 +149,9 @@ public final class RingParticipant<S extends RingMachine> {
     /** Handles a message of the current ring's group, and corrects a sender whose idea of the members is outdated. */
     void onRingMessage(PeerId from, NodeRef sender, Message message) {
         session.ring().onMessage(from, sender, message);
+        if (message instanceof Message.Heartbeat && session.ring().election().isLedBy(sender)) {
+            watch.onManagersHeartbeat(sender);
+        }
         border.turnAwayStranger(sender, message);
         membership.onRingMessage(sender, message);
     }

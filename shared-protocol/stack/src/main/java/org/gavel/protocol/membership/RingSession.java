@@ -152,6 +152,7 @@ final class RingSession<S extends RingMachine> implements RingGroup.Listener {
 
     @Override
     public void onPaused() {
+        manager.onPaused();
         participant.application().onStatusChanged();
     }
 

@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.Set;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.heartbeat.Death;
+import org.gavel.protocol.heartbeat.Turns;
+import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.replication.ReplicatedGroup;
+import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Message;
 
 /** Decides to whom a member of the ring sends heartbeats, whom it monitors, and who its witnesses are. */
@@ -25,8 +28,13 @@ final class RingWatch {
      */
     private static final int BEATS_OF_AN_ELECTION = 3;
 
+    private enum Timer {
+        HEARTBEAT_TO_MANAGER
+    }
+
     private final NodeContext context;
     private final RingParticipant<?> participant;
+    private final Timers<Timer> timers;
 
     /** The end of the manager's log at its last heartbeat, and whether the one before is still uncommitted. */
     private long announcedIndex;
@@ -38,6 +46,7 @@ final class RingWatch {
     RingWatch(NodeContext context, RingParticipant<?> participant) {
         this.context = context;
         this.participant = participant;
+        timers = new Timers<>(context.host(), timer -> beatToManager());
     }
 
     void beat() {
@@ -57,18 +66,31 @@ final class RingWatch {
             heartbeatPeers(NEIGHBOURS).stream()
                     .filter(node -> !context.isSelf(node) && !context.health().isDead(node))
                     .forEach(this::sendHeartbeat);
-        } else if (manager != null
-                && !context.policy().monitorsAllMembers()
-                && (!participant.otherGroups().followsLeader() || isSilent(manager))) {
-            sendHeartbeat(manager);
         }
+        timers.setIfIdle(Timer.HEARTBEAT_TO_MANAGER, 0);
         monitorPeers();
     }
 
-    /** A manager that answers probes but announces nothing may have been deposed, and then names its successor. */
-    private boolean isSilent(NodeRef manager) {
-        return context.health().lastHeardAgoMs(manager.uid())
-                > 2 * context.settings().heartbeatMs();
+    /**
+     * Moves this member's heartbeat to its place in the manager's period. The members then beat at even intervals, so
+     * one of them soon finds the port of a manager that has crashed.
+     */
+    void onManagersHeartbeat(NodeRef manager) {
+        List<NodeRef> ring = Turns.from(manager, ringNodes());
+        long place = ring.stream().takeWhile(node -> !context.isSelf(node)).count();
+        long slotMs = context.settings().heartbeatMs() / Math.max(1, ring.size() - 1);
+        timers.set(Timer.HEARTBEAT_TO_MANAGER, Math.max(0, place * slotMs - slotMs / 2));
+    }
+
+    private void beatToManager() {
+        NodeRef manager = participant.leader();
+        if (isMember()
+                && manager != null
+                && !context.isSelf(manager)
+                && !context.policy().monitorsAllMembers()) {
+            sendHeartbeat(manager);
+            timers.set(Timer.HEARTBEAT_TO_MANAGER, context.settings().heartbeatMs());
+        }
     }
 
     private boolean isMember() {
@@ -116,18 +138,33 @@ final class RingWatch {
 
     /** All members answer a manager or a nominee at once. The manager and the members of another group never wait. */
     int senders(PeerId peer) {
-        boolean isUrgent = participant.view() == null
-                || participant.isManager()
-                || participant.otherGroups().isMember(peer)
-                || !participant.view().contains(peer);
-        return isUrgent ? 0 : participant.view().size();
+        if (participant.isManager() || participant.otherGroups().isMember(peer)) {
+            return 0;
+        }
+        if (!isMember() && participant.membership().isAsking(peer)) {
+            return participant.membership().crowd();
+        }
+        RingView view = participant.view();
+        return view != null && view.contains(peer) ? view.size() : 0;
     }
 
-    /** Returns true for a nominee or a new manager whose late acknowledgements are no evidence against it. */
+    /**
+     * Returns true for a manager to which many nodes write at once, because it is taking over or admitting them. Its
+     * late acknowledgements are no evidence against it.
+     */
     boolean isSettlingManager(PeerId peer) {
-        return isMember()
-                && participant.ring().election().isSettlingIn(peer.uid())
-                && !participant.otherGroups().isMember(peer);
+        boolean isSettling = isMember()
+                ? participant.ring().election().isSettlingIn(peer.uid()) || hasJustAdmitted(peer)
+                : participant.membership().isAsking(peer);
+        return isSettling && !participant.otherGroups().isMember(peer);
+    }
+
+    private boolean hasJustAdmitted(PeerId peer) {
+        RingGroup<?> ring = participant.ring();
+        long memberForMs =
+                context.host().nowMs() - ring.memberSinceMs(context.self().peer());
+        return ring.election().wasElectedLast(peer.uid())
+                && memberForMs < ring.election().waits().takeOverMs();
     }
 
     /** Returns the group that has a say on a suspect (protocol.md section 5, rule 4). */

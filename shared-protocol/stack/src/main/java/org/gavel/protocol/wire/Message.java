@@ -147,8 +147,14 @@ public sealed interface Message {
     /** FIFO multicast to the view: this one is dead. Receivers probe at once. {@code crashed}: the evidence is more than silence. */
     record Verdict(NodeRef dead, FailureCause cause, boolean crashed, List<PeerId> witnesses) implements Message { }
 
-    /** Said by a process before it exits by its own will: it is known ended, once silent. */
+    /** The last message of a process that shuts down. */
     record Goodbye(PeerId leaver) implements Message { }
+
+    /** Finds out whether a member reaches the others well enough to take over from the manager. */
+    record Fitness(Step step) implements Message {
+        /** The manager sends the question. The member pings all others, and answers only if enough of them reply. */
+        public enum Step { QUESTION, PING, PONG, FIT }
+    }
 
     // ---------------------------------------------------------------- election (LCR; hop by hop along the ring)
 

@@ -61,6 +61,7 @@ public enum MessageType implements WireType {
     KEPT_DOWN(76, Message.KeptDown.class),
     MULTICAST_ACK(78, Message.MulticastAck.class),
     TOOK_OVER(79, Message.TookOver.class),
+    FITNESS(80, Message.Fitness.class),
     PROCESS_CHECK(120, Message.ProcessCheck.class),
     /** Stands for every message of the application, which has a {@link WireType} of its own. It is never sent. */
     APPLICATION(0, Message.OfApplication.class);

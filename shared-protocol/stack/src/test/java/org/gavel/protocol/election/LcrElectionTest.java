@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
-import org.gavel.protocol.heartbeat.HeartbeatSettings;
+import org.gavel.protocol.heartbeat.Waits;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
@@ -307,7 +307,7 @@ class LcrElectionTest {
         ElectionCluster.Member mistaken = cluster.member(1);
         mistaken.party.pass(() -> mistaken.dead(new Uid(4)));
         cluster.startAll(1);
-        cluster.network.runFor(HeartbeatSettings.DEFAULT.takeOverMs() - 200);
+        cluster.network.runFor(Waits.unmeasured(0).takeOverMs() - 200);
         assertThat(cluster.member(4).nominated).as("in the epoch behind the one in which its token met the verdict").containsExactly(2L);
         assertThat(mistaken.election.status().leader()).isEqualTo(new Uid(4));
     }

@@ -89,13 +89,33 @@ class EndedProcessTest {
     }
 
     @Test
-    void shouldConfirmDeathAfterAGoodbyeAndNoResponse() {
+    void shouldConfirmDeathAtOnceAfterAGoodbye() {
         DetectorPair pair = new DetectorPair(2);
         pair.watch(2);
-        pair.member(2).detector.leave();
         pair.member(2).party.sendUnreliable(pair.member(1).ref(), 0, new Message.Goodbye(pair.peer(2)));
-        pair.network.runFor(100);
-        assertThat(pair.member(1).told).containsExactly("suspected 2", "ended 2");
+        pair.network.runFor(5);
+        assertThat(pair.member(1).told).containsExactly("ended 2");
+    }
+
+    @Test
+    void shouldBelieveOnlyAProbesReplyAfterTheGoodbyeOfADurableNode() {
+        DetectorPair pair = new DetectorPair(2);
+        NodeRef plain = pair.member(2).ref();
+        NodeRef durable = new NodeRef(
+                plain.uid(),
+                plain.incarnation(),
+                plain.address(),
+                plain.name(),
+                plain.process().at(7));
+        FailureDetector detector = pair.member(1).detector;
+        detector.monitor(List.of(), List.of(durable));
+
+        detector.onMessage(durable.peer(), durable.address(), new Message.Goodbye(durable.peer()));
+        detector.answered(durable.peer());
+        assertThat(detector.table().of(durable.peer())).isEqualTo(Health.PRESUMED_DEAD);
+
+        pair.network.runFor(1_000);
+        assertThat(pair.member(1).told).containsExactly("dead 2", "cleared 2");
     }
 
     @Test

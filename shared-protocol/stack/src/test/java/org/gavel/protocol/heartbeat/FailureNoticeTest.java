@@ -94,7 +94,7 @@ class FailureNoticeTest {
         for (DetectorPair.Member relay : List.of(four.member(3), four.member(4))) {
             relay.party.pass(() -> relay.detector.hint(four.peer(2), FailureCause.PORT_UNREACHABLE));
         }
-        four.network.runFor(Suspicion.CRASH_ROUND_MS_MIN);
+        four.network.runFor(Waits.ROUND_MS_MIN);
 
         assertThat(four.member(1).told).containsExactly("suspected 2", hasCrashed ? "dead 2" : "cleared 2");
     }

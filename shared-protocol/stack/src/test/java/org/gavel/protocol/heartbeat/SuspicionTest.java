@@ -17,7 +17,7 @@ class SuspicionTest {
     void shouldNotAddUpAgreementsOfDifferentTimes(long patienceMs, long lifetimeMs) {
         Poll poll = new Poll(witness -> {});
         Suspicion suspicion = new Suspicion(
-                FailureCause.UNACKNOWLEDGED, Evidence.OVERDUE, Source.THIS_NODE, poll, HeartbeatSettings.DEFAULT, 0, 0);
+                FailureCause.UNACKNOWLEDGED, Evidence.OVERDUE, Source.THIS_NODE, poll, Waits.unmeasured(0), 0, 0);
         poll.onAnswer(new PeerId(new Uid(2), 1), true);
 
         long nowMs = 0;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WaitsTest {
     private static Waits waits(int members, long roundTripMs, long latenessMs) {
@@ -13,11 +15,11 @@ class WaitsTest {
     private static List<Long> allButTheLap(Waits waits) {
         return List.of(
                 waits.repeatMs(waits.roundTripMs()),
-                waits.patienceMs(),
+                waits.patienceMs(0, false, 0),
                 waits.sleepMs(),
                 waits.noticeRoundMs(),
                 waits.preVoteMs(),
-                waits.hopMs(false),
+                waits.hopMs(false, 0),
                 waits.promiseGraceMs(),
                 waits.takeOverMs());
     }
@@ -43,5 +45,22 @@ class WaitsTest {
     void shouldNotExpectOneLongStallOfEveryMember() {
         assertThat(new Waits(HeartbeatSettings.DEFAULT, 30, 0, 1_000, 0).queueMs())
                 .isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50, 960, 480, 960", "2000, 5000, 1000, 2000", "4000, 10000, 2000, 4000"})
+    void shouldFollowThePeriodDownToAFloor(long periodMs, long joinMs, long noResultMs, long takeOverMs) {
+        Waits waits = Waits.unmeasured(4).with(HeartbeatSettings.DEFAULT.withPeriodMs(periodMs));
+
+        assertThat(waits.joinPatienceMs()).isEqualTo(joinMs);
+        assertThat(waits.noResultMs()).isEqualTo(noResultMs);
+        assertThat(waits.takeOverMs()).isEqualTo(takeOverMs);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 500", "14, 570", "100, 1000", "900, 1000"})
+    void shouldAtMostDoubleThePatienceForThisNodesOwnStalls(long latenessMs, long patienceMs) {
+        assertThat(new Waits(HeartbeatSettings.DEFAULT, 4, 0, latenessMs, 0).patienceMs(0, false, 0))
+                .isEqualTo(patienceMs);
     }
 }

@@ -132,11 +132,7 @@ class ClassOnWifiTest {
     }
 
     private static World settledClass(Conditions conditions, long seed) {
-        Classroom room = new Classroom(conditions, seed);
-        room.startNodes();
-        assertThat(room.world().runUntil(room.world()::isSettled, 60_000)).isTrue();
-        room.run(10_000);
-        return room.world();
+        return Classroom.settled(conditions, seed).world();
     }
 
     private static long datagramsWithin(World world, long ms) {

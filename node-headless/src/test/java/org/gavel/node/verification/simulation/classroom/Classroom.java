@@ -20,7 +20,7 @@ import org.gavel.protocol.link.Links;
 /** A simulated class, with one durable node on each laptop, one auction, and a steady bidder. */
 final class Classroom {
     /** A run ends this long after its incident, or later if a leader or an answer is still missing. */
-    private static final long OBSERVED_MS = 15_000;
+    static final long OBSERVED_MS = 15_000;
 
     private static final long GIVE_UP_MS = 60_000;
     private static final long CHECK_MS = 50;
@@ -55,6 +55,15 @@ final class Classroom {
         world.faults(conditions.network());
         random = new Random(seed);
         keeper = new Scorekeeper(world);
+    }
+
+    /** Returns a class without an auction, whose ring has been complete for ten seconds. */
+    static Classroom settled(Conditions conditions, long seed) {
+        Classroom room = new Classroom(conditions, seed);
+        room.startNodes();
+        room.require("one ring", room.world::isSettled);
+        room.run(10_000);
+        return room;
     }
 
     World world() {

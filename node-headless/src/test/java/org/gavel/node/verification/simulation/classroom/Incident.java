@@ -33,6 +33,7 @@ enum Incident {
         room.askForList();
     }),
     MANAGER_KILLED(1, room -> room.manager().kill()),
+    MANAGER_SHUT_DOWN(1, room -> room.manager().terminate()),
     /** No client waits for it, but the auctioneer's reports go unacknowledged. */
     MANAGER_UNPLUGGED(1, room -> room.manager().powerOff()),
     AUCTIONEER_KILLED(1, room -> room.auctioneer().kill()),
@@ -52,6 +53,11 @@ enum Incident {
         room.weakenSignal(room.idleNodes().get(0));
         room.run(10_000);
         room.manager().kill();
+    }),
+    /** The manager's laptop loses half of its datagrams in both directions, for three minutes. */
+    HIGHEST_ID_HAS_BAD_SIGNAL(0, room -> {
+        room.weakenSignal(room.manager());
+        room.run(180_000 - Classroom.OBSERVED_MS);
     }),
     /** It leaves the network twice for ten seconds, and is back for fifteen in between. Each return is an election. */
     HIGHEST_ID_COMES_AND_GOES(4, room -> {

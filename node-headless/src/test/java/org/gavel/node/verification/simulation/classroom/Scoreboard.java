@@ -21,9 +21,10 @@ final class Scoreboard {
     public static void main(String[] arguments) {
         long firstSeed = Long.parseLong(arguments[0]);
         int seeds = Integer.parseInt(arguments[1]);
-        System.out.println("| Incident | Nodes/loss | Without a leader | Worst | Client's wait | Worst | Datagrams"
-                + " | Needless elections | Needless evictions | Failed requests |");
-        System.out.println("| --- ".repeat(10) + "|");
+        System.out.println(
+                "| Incident | Nodes/loss | Without a leader | Worst | Beyond the lap | Client's wait | Worst | Datagrams"
+                        + " | Needless elections | Needless evictions | Failed requests |");
+        System.out.println("| --- ".repeat(11) + "|");
         for (Incident incident : selected(arguments, 2, Incident::valueOf, List.of(Incident.values()))) {
             for (Conditions conditions : selected(arguments, 3, Conditions::parse, Conditions.COLUMNS)) {
                 System.out.println(row(incident, conditions, play(incident, conditions, firstSeed, seeds)));
@@ -47,11 +48,12 @@ final class Scoreboard {
     private static String row(Incident incident, Conditions conditions, List<Score> scores) {
         return String.format(
                 Locale.ROOT,
-                "| %s | %s | %.2f | %.2f | %.2f | %.2f | %.0f | %d | %d | %d |",
+                "| %s | %s | %.2f | %.2f | %.2f | %.2f | %.2f | %.0f | %d | %d | %d |",
                 incident,
                 conditions,
                 median(scores, Score::leaderlessMs) / 1_000,
                 worst(scores, Score::leaderlessMs) / 1_000.0,
+                median(scores, Score::beyondLapMs) / 1_000,
                 median(scores, Score::waitMs) / 1_000,
                 worst(scores, Score::waitMs) / 1_000.0,
                 median(scores, Score::datagrams),

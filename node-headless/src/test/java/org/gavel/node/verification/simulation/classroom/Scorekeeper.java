@@ -11,6 +11,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.trace.TraceEvent;
 
 /** Watches a simulated class from outside, and adds up its {@link Score}. */
 final class Scorekeeper {
@@ -18,8 +19,11 @@ final class Scorekeeper {
 
     private record Election(long group, long epoch) {}
 
+    private record Token(Election election, Uid candidate) {}
+
     private final World world;
     private final Set<Election> elections = new HashSet<>();
+    private final Map<Token, Long> firstSentMs = new HashMap<>();
     private final Map<Uid, Long> awayUntilMs = new HashMap<>();
     private final Map<CompletableFuture<?>, Long> askedAtMs = new HashMap<>();
     private String auctionId;
@@ -27,6 +31,7 @@ final class Scorekeeper {
     private boolean hasSettled;
     private long ledAtMs;
     private long leaderlessMs;
+    private long lapMs;
     private long waitsFromMs;
     private long waitMs;
     private long datagrams;
@@ -48,13 +53,22 @@ final class Scorekeeper {
         world.network().onSend(sent -> world.nodeOn(sent.from()) != null, sent -> datagrams++);
         world.traces(event -> {
             // The bootstrap election has no epochs of its own.
-            if (event.protocol().equals("election")
-                    && event.kind().equals("started")
-                    && event.group() != Links.NODE_GROUP) {
-                elections.add(new Election(event.group(), event.epoch()));
+            if (event.protocol().equals("election") && event.group() != Links.NODE_GROUP) {
+                onElectionStep(event);
             }
         });
         world.in(SAMPLE_MS, this::sample);
+    }
+
+    private void onElectionStep(TraceEvent event) {
+        Election election = new Election(event.group(), event.epoch());
+        Token token = new Token(election, event.subject());
+        switch (event.kind()) {
+            case "started" -> elections.add(election);
+            case "token-sent" -> firstSentMs.putIfAbsent(token, world.nowMs());
+            case "nominated" -> lapMs = Math.max(lapMs, world.nowMs() - firstSentMs.getOrDefault(token, world.nowMs()));
+            default -> {}
+        }
     }
 
     void forgetLeaderlessTime() {
@@ -134,6 +148,7 @@ final class Scorekeeper {
         askedAtMs.values().forEach(this::noteWait);
         return new Score(
                 leaderlessMs,
+                lapMs,
                 waitMs,
                 datagrams / world.nodes().size(),
                 Math.max(0, elections.size() - electionsNeeded),

@@ -67,6 +67,9 @@ public final class ServerCalls {
     /** The sender of the last reply to an app's poll if that was a {@link AuctionMessage.CrowdReply}, or else null. */
     private PeerId crowdedManager;
     private long crowdedAtMs;
+    /** Who has last answered a request with "ok", or null, and when. */
+    private PeerId answeredBy;
+    private long answeredAtMs;
     /** The manager that was named last, whatever has become of it. */
     private NodeRef awaitedInm;
     /** Of the ring that was asked last; 0: none was. */
@@ -162,8 +165,17 @@ public final class ServerCalls {
         }
         if (!call.placed) {
             lookup.start(false);
+            if (followsAnswer(kind)) {
+                place(call, lastInm, List.of(lastInm), foundation);
+            }
         }
         return call.answer;
+    }
+
+    /** A change that follows the manager's answer need not wait for its lookup, because it takes effect only with a quorum. */
+    private boolean followsAnswer(RequestKind kind) {
+        return !kind.mayGoToSecondRing() && foundation != 0 && withoutQuorum == 0 && lastInm != null && lastInm.peer().equals(answeredBy)
+                && host.nowMs() - answeredAtMs < MANAGER_KNOWN_MS;
     }
 
     private boolean needsNoLookup(RequestKind kind) {
@@ -251,7 +263,7 @@ public final class ServerCalls {
         boolean allPlaced = true;
         boolean used = false;
         for (Call call : calls.values()) {
-            if (quorum && isOfOwnRing(reply) && call.kind.isPolledByWebNodes() && !reply.inm().peer().equals(call.heldBy)) {
+            if (quorum && isOfOwnRing(reply) && !reply.inm().peer().equals(call.heldBy)) {
                 call.placed = false; // It may have gone to the former manager alone.
             }
             if (!call.placed && !isOfAnotherRing(reply, call.sinceMs) && !mayFindBetterThan(reply) && !(isOfOwnRing(reply) && preference.isFromMinority(reply))) {
@@ -337,7 +349,11 @@ public final class ServerCalls {
         }
         call.formingReason = reply.code().equals("forming") ? reply.body() : null;
         switch (reply.code()) {
-            case "ok" -> finish(call, reply.body(), null);
+            case "ok" -> {
+                answeredBy = from;
+                answeredAtMs = host.nowMs();
+                finish(call, reply.body(), null);
+            }
             case "not-inm" -> onTurnedAway(call);
             case "read-only" -> onReadOnly(call, reply.body());
             case "forming" -> onForming(call, from);

@@ -1,0 +1,101 @@
+package org.gavel.node.verification.simulation.classroom;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.testing.TestProfile;
+import org.gavel.testing.TestSeed;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A node of a class of nine reaches only a few of the others, and its ID would make it the manager. */
+class HalfConnectedTest {
+    private static final Uid HIGHEST = new Uid(10L << 56);
+
+    private final List<TraceEvent> events = new ArrayList<>();
+    private Classroom room;
+    private World world;
+
+    static LongStream seeds() {
+        return LongStream.range(0, Integer.getInteger("gavel.seeds", TestProfile.size(2, 10)))
+                .map(offset -> TestSeed.or(1) + offset);
+    }
+
+    private void settle(int lossPercent, long seed) {
+        room = Classroom.settled(Conditions.onWifi(9, lossPercent), seed);
+        world = room.world();
+        world.traces(events::add);
+    }
+
+    private long count(String kind, Uid node) {
+        return events.stream()
+                .filter(event -> event.kind().equals(kind) && event.node().equals(node))
+                .count();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldGetTheManagersRoleOnlyOnceItReachesTheOthers(long seed) {
+        settle(5, seed);
+        SimulatedNode manager = room.manager();
+        List<SimulatedNode> others = room.idleNodes();
+        SimulatedNode newcomer = world.startNode(HIGHEST);
+        for (SimulatedNode other : others.subList(0, 7)) {
+            world.cut(newcomer.host(), other.host());
+        }
+
+        room.run(60_000);
+        assertThat(newcomer.inside().isMember()).isTrue();
+        assertThat(count("started", manager.uid())).isZero();
+
+        world.heal();
+        assertThat(world.runUntil(() -> world.manager() == newcomer, 30_000)).isTrue();
+    }
+
+    /** Its token passes, because it reaches both its neighbours. No detour bridges this partition. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldStandBackAfterItsFailoverHasFailed(long seed) {
+        settle(0, seed);
+        SimulatedNode nominee = room.idleNodesByFallingId().get(0);
+        List<Uid> ring = new ArrayList<>(nominee.inside().view().uids());
+        ring.remove(room.manager().uid());
+        int place = ring.indexOf(nominee.uid());
+        List<Uid> neighbours = List.of(
+                ring.get((place + 1) % ring.size()), ring.get(Math.floorMod(place - 1, ring.size())), nominee.uid());
+        nominee.separateFrom(room.idleNodes().stream()
+                .filter(node -> !neighbours.contains(node.uid()))
+                .toList());
+
+        room.manager().kill();
+
+        assertThat(world.runUntil(() -> world.manager() != null, 6_000)).isTrue();
+        assertThat(count("take-over-failed", nominee.uid())).isPositive();
+    }
+
+    /** The voters that it still reaches must all hear that it has no quorum, or they would defend it. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldSoonBeReplacedAsAManagerWithOneVoterTooFew(long seed) {
+        settle(20, seed);
+        SimulatedNode manager = room.manager();
+        List<SimulatedNode> others = room.idleNodes();
+        others.subList(0, 3).forEach(SimulatedNode::powerOff);
+        manager.separateFrom(others.subList(3, 5));
+
+        assertThat(world.runUntil(() -> manager.inside().isRingPaused(), 15_000))
+                .isTrue();
+        assertThat(world.runUntil(
+                        () -> others.stream()
+                                .anyMatch(
+                                        node -> node.isAlive() && node.inside().isManager()),
+                        6_000))
+                .isTrue();
+    }
+}
