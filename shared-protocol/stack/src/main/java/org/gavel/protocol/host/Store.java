@@ -51,6 +51,12 @@ public interface Store {
         drop(group, onStored);
     }
 
+    /**
+     * Offers the host's thread for short writes, which saves two handovers between threads. The host runs the task that it was last given at the end of
+     * the iteration. If the task blocks, the host continues on another thread, so the task must not touch the state of the host's thread.
+     */
+    default void borrow(Consumer<Runnable> hostThread) { }
+
     /** Returns a number that identifies the write in progress, or 0 if there is none. If it stays the same for long, the disk hangs. */
     default long writeInProgress() {
         return 0;

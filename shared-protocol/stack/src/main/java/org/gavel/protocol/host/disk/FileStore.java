@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -40,6 +42,10 @@ public final class FileStore implements Store, AutoCloseable {
     private static final long BUSY_CHECK_MS = 250;
     /** An idle store verifies its files once in this period. */
     private static final long IDLE_CHECK_MS = 1_000;
+    /** The host's thread writes only while the disk needs less than this for a write. */
+    private static final long QUICK_WRITE_NS = 1_000_000;
+    /** Larger writes show a busy host, which gains more from working while the writer thread waits for the disk. */
+    private static final int QUICK_WRITE_BYTES_MAX = 16 << 10;
     /** The key of the fact that holds the count of the {@link Checkpoint}. Only the store itself uses it. */
     static final String CHECKPOINT = "checkpoint";
     /** The pseudo-group of the facts, which belong to no group. Protocols number their groups from 1. */
@@ -82,7 +88,11 @@ public final class FileStore implements Store, AutoCloseable {
 
     private final Map<String, String> facts = new LinkedHashMap<>();
     private final Map<Long, Long> addedBytes = new HashMap<>();
-    /** The writer thread owns this map once the store is open. */
+    /**
+     * The thread that writes holds this. After a failure the writer thread keeps it, so that nothing more is written.
+     */
+    private final Semaphore turn = new Semaphore(1);
+    /** Whoever has the turn owns this map once the store is open. */
     private final Map<Long, Journal> journals = new HashMap<>();
 
     private final WriteQueue<Write> writes = new WriteQueue<>();
@@ -90,17 +100,29 @@ public final class FileStore implements Store, AutoCloseable {
     /** Once the store has started over, it ignores writes, so that the former logs stay as they are. */
     private boolean startedOver;
 
+    /** Lends the host's thread for quick writes. It is null if the host does not. */
+    private Consumer<Runnable> lender;
+
+    private final Runnable quickWrite = this::writeQuickly;
+    private volatile boolean isDiskQuick;
     private volatile boolean closed;
     private volatile long writeInProgress;
     private volatile DiskMeter meter = DiskMeter.NONE;
     /** See {@link JournalHeader#store}. */
     private long number = randomNumber();
-    /** Null if restored logs are not to be detected. The writer thread owns this field and the next four. */
+    /** Null if restored logs are not to be detected. Whoever has the turn owns this field and the following ones. */
     private final Checkpoint checkpoint;
 
     private LogLengths lengths = new LogLengths();
     private long checkpointCount;
-    private boolean writtenSinceCheckpoint;
+    private volatile boolean writtenSinceCheckpoint;
+    private boolean isCheckpointDue;
+    /** The groups whose files have to be preallocated. */
+    private final Set<Long> shortOfSpace = new HashSet<>();
+    /** The failure of a quick write, which the writer thread reports. */
+    private IOException failure;
+
+    private long batches;
     private long verifiedAtNanos = System.nanoTime();
 
     private FileStore(
@@ -160,10 +182,13 @@ public final class FileStore implements Store, AutoCloseable {
             throw e;
         }
         store.writer.setDaemon(true);
-        store.writer.setUncaughtExceptionHandler(
-                (thread, failure) -> onFailure.accept(new IOException(failure.toString(), failure)));
+        store.writer.setUncaughtExceptionHandler((thread, cause) -> onFailure.accept(asFailure(cause)));
         store.writer.start();
         return store;
+    }
+
+    private static IOException asFailure(Throwable cause) {
+        return cause instanceof IOException failure ? failure : new IOException(cause.toString(), cause);
     }
 
     /** Reports all further writes to this meter. */
@@ -312,12 +337,18 @@ public final class FileStore implements Store, AutoCloseable {
 
     @Override
     public void storeEntries(long group, long firstIndex, List<byte[]> entries, Runnable onStored) {
-        add(group, cacheEntries(group, firstIndex, entries), onStored);
+        JournalChange change = cacheEntries(group, firstIndex, entries);
+        if (lender != null && isDiskQuick && change.length() <= QUICK_WRITE_BYTES_MAX && !startedOver) {
+            writes.addUnscheduled(append(group, change, onStored, 0));
+            lender.accept(quickWrite);
+        } else {
+            add(group, change, onStored);
+        }
     }
 
     @Override
     public void storeEntriesLazily(long group, long firstIndex, List<byte[]> entries, Runnable onStored) {
-        add(group, cacheEntries(group, firstIndex, entries), onStored, LAZY_ENTRIES_DELAY_MS);
+        enqueue(append(group, cacheEntries(group, firstIndex, entries), onStored, LAZY_ENTRIES_DELAY_MS));
     }
 
     private JournalChange cacheEntries(long group, long firstIndex, List<byte[]> entries) {
@@ -469,6 +500,11 @@ public final class FileStore implements Store, AutoCloseable {
     }
 
     @Override
+    public void borrow(Consumer<Runnable> lentThread) {
+        lender = lentThread;
+    }
+
+    @Override
     public long writeInProgress() {
         return writeInProgress;
     }
@@ -490,24 +526,30 @@ public final class FileStore implements Store, AutoCloseable {
     }
 
     private void add(long group, JournalChange change, Runnable onStored) {
-        add(group, change, onStored, 0);
+        enqueue(append(group, change, onStored, 0));
     }
 
-    private void add(long group, JournalChange change, Runnable onStored, long delayMs) {
+    private Write append(long group, JournalChange change, Runnable onStored, long delayMs) {
         addedBytes.merge(group, (long) change.length(), Long::sum);
-        enqueue(new Write(group, Mode.APPEND, List.of(change), onStored, delayMs, FollowUp.NONE));
+        return new Write(group, Mode.APPEND, List.of(change), onStored, delayMs, FollowUp.NONE);
     }
 
-    // ---------------------------------------------------------------- writer thread
+    // ---------------------------------------------------------------- writing
 
+    /** Runs on the writer thread. */
     private void write() {
-        long batches = 0;
         try {
             while (!closed || !writes.isEmpty()) {
-                List<Write> batch = nextBatch();
+                awaitWork();
+                turn.acquire();
+                if (failure != null) {
+                    throw failure;
+                }
                 writeInProgress = ++batches;
-                complete(batch);
+                complete(writes.isDue() ? writes.takeAll() : List.of());
+                maintain();
                 writeInProgress = 0;
+                turn.release();
             }
         } catch (IOException e) {
             onFailure.accept(e);
@@ -516,27 +558,65 @@ public final class FileStore implements Store, AutoCloseable {
         }
     }
 
-    /** Collects writes until one of them is due. Returns none if it is time to verify the files of an idle store. */
-    private List<Write> nextBatch() throws InterruptedException {
+    /** Waits until a write is due, or until it is time to verify the files of an idle store. */
+    private void awaitWork() throws InterruptedException {
         // The first wait is short, so that a busy store's lazy writes need not wake this thread.
-        List<Write> batch = writtenSinceCheckpoint ? writes.take(LAZY_ENTRIES_DELAY_MS) : List.of();
-        return batch.isEmpty() ? writes.take(writtenSinceCheckpoint ? BUSY_CHECK_MS : IDLE_CHECK_MS) : batch;
+        if (!writtenSinceCheckpoint || !writes.awaitDue(LAZY_ENTRIES_DELAY_MS)) {
+            writes.awaitDue(writtenSinceCheckpoint ? BUSY_CHECK_MS : IDLE_CHECK_MS);
+        }
     }
 
-    /**
-     * Writes and acknowledges a batch, which is empty when the store is idle. A check that is due comes before the
-     * acknowledgement. The checkpoint comes after it, so that its fsync does not delay this batch.
-     */
-    private void complete(List<Write> batch) throws IOException {
-        boolean due = closed || System.nanoTime() - verifiedAtNanos >= TimeUnit.MILLISECONDS.toNanos(BUSY_CHECK_MS);
-        if (due) {
-            verify();
+    /** Runs on the host's thread, and leaves to the writer thread whatever takes longer than one small write. */
+    private void writeQuickly() {
+        if (closed || writes.isDue() || !turn.tryAcquire()) {
+            writes.schedule(0);
+            return;
         }
-        write(batch);
-        writtenSinceCheckpoint |= !batch.isEmpty();
-        if (due && writtenSinceCheckpoint) {
+        boolean wasIdle = !writtenSinceCheckpoint;
+        try {
+            if (failure == null) {
+                writeInProgress = ++batches;
+                complete(writes.takeAll());
+                writeInProgress = 0;
+            }
+        } catch (IOException | RuntimeException | Error e) {
+            failure = asFailure(e);
+        }
+        boolean needsWriter = wasIdle || isCheckpointDue || !shortOfSpace.isEmpty() || failure != null;
+        turn.release();
+        if (needsWriter) {
+            writes.schedule(0);
+        }
+    }
+
+    /** Writes and acknowledges a batch, which is empty when the store is idle. A check that is due comes first. */
+    private void complete(List<Write> batch) throws IOException {
+        long startNanos = System.nanoTime();
+        if (closed || startNanos - verifiedAtNanos >= TimeUnit.MILLISECONDS.toNanos(BUSY_CHECK_MS)) {
+            verify();
+            isCheckpointDue = true;
+            startNanos = System.nanoTime();
+        }
+        if (!batch.isEmpty()) {
+            write(batch);
+            writtenSinceCheckpoint = true;
+            isDiskQuick = System.nanoTime() - startNanos < QUICK_WRITE_NS;
+            runCallbacks(batch);
+        }
+    }
+
+    /** Does what no write waits for. It follows the acknowledgements, because the disk is idle while they travel. */
+    private void maintain() throws IOException {
+        for (long group : shortOfSpace) {
+            if (journals.containsKey(group)) {
+                journal(group).preallocate(meter);
+            }
+        }
+        shortOfSpace.clear();
+        if (isCheckpointDue && writtenSinceCheckpoint) {
             takeCheckpoint();
         }
+        isCheckpointDue = false;
     }
 
     private void verify() throws IOException {
@@ -578,25 +658,25 @@ public final class FileStore implements Store, AutoCloseable {
         }
         for (Map.Entry<Long, List<JournalChange>> one : added.entrySet()) {
             meter.onWriteStarted();
-            journal(one.getKey()).append(one.getValue());
+            Journal journal = journal(one.getKey());
+            journal.append(one.getValue());
             meter.onFsynced();
+            if (journal.needsSpace()) {
+                shortOfSpace.add(one.getKey());
+            }
         }
+    }
+
+    private void runCallbacks(List<Write> batch) {
         List<Runnable> stored = new ArrayList<>();
         for (Write write : batch) {
             if (write.onStored != null) {
                 stored.add(write.onStored);
             }
         }
-        if (!stored.isEmpty()) {
-            runCallbacks(stored);
+        if (stored.isEmpty()) {
+            return;
         }
-        // This comes last, because the disk is idle while the acknowledgements travel.
-        for (long group : added.keySet()) {
-            journal(group).preallocate(meter);
-        }
-    }
-
-    private void runCallbacks(List<Runnable> stored) {
         try {
             hostThread.execute(() -> stored.forEach(Runnable::run));
         } catch (RejectedExecutionException e) {

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Writes one file of the store. Only the writer thread uses it. */
+/** Writes one file of the store. Only one thread uses it at a time. */
 final class Journal implements AutoCloseable {
     /**
      * This much zero-filled space is preallocated at a time, because an fsync costs half as much if the file does not
@@ -154,9 +154,14 @@ final class Journal implements AutoCloseable {
         buffer.putInt(start + 4, checksum);
     }
 
-    /** Writes zeroes ahead if the last write was small, and the next small one might not fit. */
+    /** Returns true if the last write was small, and the next small one might not fit. */
+    boolean needsSpace() {
+        return lastWriteBytes <= SMALL_WRITE_BYTES_MAX && allocated - end < SMALL_WRITE_BYTES_MAX;
+    }
+
+    /** Writes zeroes ahead if the file {@link #needsSpace}. */
     void preallocate(DiskMeter meter) throws IOException {
-        if (lastWriteBytes > SMALL_WRITE_BYTES_MAX || allocated - end >= SMALL_WRITE_BYTES_MAX) {
+        if (!needsSpace()) {
             return;
         }
         meter.onWriteStarted();

@@ -19,9 +19,19 @@ final class WriteQueue<T> {
     private Thread sleeper;
 
     void add(T write, long delayMs) {
+        addUnscheduled(write);
+        schedule(delayMs);
+    }
+
+    /** Adds a write for which the caller will either take the queue itself, or schedule it. */
+    synchronized void addUnscheduled(T write) {
+        writes.add(write);
+    }
+
+    /** Makes the queue due after this time at the latest, even if it is empty. */
+    void schedule(long delayMs) {
         Thread toWake = null;
         synchronized (this) {
-            writes.add(write);
             dueNs = Math.min(dueNs, nowNs() + TimeUnit.MILLISECONDS.toNanos(delayMs));
             if (dueNs < wakesNs) {
                 toWake = sleeper;
@@ -37,22 +47,28 @@ final class WriteQueue<T> {
         return writes.isEmpty();
     }
 
-    /** Returns all writes in their order once one of them is due, or none after the timeout. */
-    List<T> take(long timeoutMs) throws InterruptedException {
+    synchronized boolean isDue() {
+        return dueNs <= nowNs();
+    }
+
+    /** Returns all writes in their order. */
+    synchronized List<T> takeAll() {
+        List<T> batch = writes;
+        writes = new ArrayList<>();
+        dueNs = NEVER;
+        return batch;
+    }
+
+    /** Returns true once the queue is due, or false after the timeout. */
+    boolean awaitDue(long timeoutMs) throws InterruptedException {
         long endNs = nowNs() + TimeUnit.MILLISECONDS.toNanos(timeoutMs);
         while (!Thread.interrupted()) {
             long sleepNs;
             synchronized (this) {
                 long nowNs = nowNs();
                 sleeper = null;
-                if (dueNs <= nowNs) {
-                    List<T> batch = writes;
-                    writes = new ArrayList<>();
-                    dueNs = NEVER;
-                    return batch;
-                }
-                if (endNs <= nowNs) {
-                    return List.of();
+                if (dueNs <= nowNs || endNs <= nowNs) {
+                    return dueNs <= nowNs;
                 }
                 sleeper = Thread.currentThread();
                 wakesNs = Math.min(dueNs, endNs);

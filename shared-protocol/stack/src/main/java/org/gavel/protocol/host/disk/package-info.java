@@ -7,8 +7,9 @@
  * writes put over preallocated zeroes. Each record is prefixed with its length and a checksum that is chained to the
  * previous one.
  *
- * <p>One thread writes and fsyncs. Writes that queue up in the meantime share the next fsync (group commit), so many
- * concurrent commands need few fsyncs.
+ * <p>One thread at a time writes and fsyncs. Writes that queue up in the meantime share the next fsync (group commit),
+ * so many concurrent commands need few fsyncs. While the disk is fast, the host's thread appends small entries itself
+ * ({@code Store.borrow}). Everything else is left to the store's writer thread.
  *
  * <p>Every write starts with a marker that holds its own offset and proves that everything before it was fsynced. If no
  * marker follows an unreadable record, the write was torn: the process died during it and acknowledged none of it, so

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -13,8 +15,8 @@ import org.gavel.protocol.host.PassTasks;
 import org.gavel.protocol.identity.Address;
 
 /**
- * A host's single-threaded event loop. It decides when the thread sleeps, what wakes it, and the order of work in each
- * iteration.
+ * A host's event loop. It decides when its thread sleeps, what wakes it, and the order of work in each iteration. One
+ * thread runs it at a time, and only a write that blocks makes another take over ({@link Standby}).
  */
 final class HostLoop implements Executor {
     private final Selector selector;
@@ -23,17 +25,23 @@ final class HostLoop implements Executor {
     private final PassTasks passTasks = new PassTasks();
     private final PostedTasks posted = new PostedTasks();
     private final Polling polling = new Polling();
+    private final Standby standby = new Standby();
+    private final Queue<Runnable> lastTasks = new ArrayDeque<>();
     private final CountDownLatch closing = new CountDownLatch(1);
+    private final CountDownLatch ended = new CountDownLatch(1);
     private final Consumer<SelectionKey> drain = this::drain;
     private final Consumer<Runnable> guard = this::guarded;
     private final long originNs = System.nanoTime();
     private Sockets sockets;
     private Consumer<Address> hints;
-    private Thread thread;
+    private volatile Thread thread;
+    private boolean hasStandby;
+    /** The store's write that is due at the end of this iteration, or null. */
+    private Runnable write;
+
     private volatile boolean asleep;
     private volatile long pausedUntilNs;
     private long nowNs;
-    private long lastYieldNs;
     /** The time at which the loop became idle, or -1 while it is busy. */
     private long idleSinceNs = -1;
 
@@ -56,7 +64,7 @@ final class HostLoop implements Executor {
         sockets = channels;
         hints = crashHints;
         refreshNow();
-        thread = new Thread(this::run, name);
+        thread = new Thread(() -> run(true), name);
         thread.setDaemon(daemon);
         thread.start();
     }
@@ -71,6 +79,7 @@ final class HostLoop implements Executor {
         if (thread != null && Thread.currentThread() != thread) {
             selector.wakeup();
             try {
+                ended.await();
                 thread.join();
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -103,6 +112,16 @@ final class HostLoop implements Executor {
             asleep = false;
             selector.wakeup();
         }
+    }
+
+    /** Runs the store's write once this iteration's datagrams have left. It replaces one that has not run yet. */
+    void lend(Runnable storesWrite) {
+        write = storesWrite;
+    }
+
+    /** Runs a task last in this iteration, after the store's write and the datagrams that have waited for that. */
+    void runLast(Runnable task) {
+        lastTasks.add(task);
     }
 
     /** Freezes the loop for the given time. Any thread may call this. */
@@ -139,30 +158,105 @@ final class HostLoop implements Executor {
 
     // ---------------------------------------------------------------- one iteration
 
-    private void run() {
+    /** Runs the loop and stands by in turns, until the loop ends. */
+    private void run(boolean isFirst) {
+        boolean wasReplaced = !isFirst || !runUntilEnd(false);
         try {
-            while (!isClosed()) {
-                sleepThroughPause();
-                select();
-                sockets.drainRested();
-                hints();
-                posted.run(guard);
-                refreshNow();
-                timers.run(nowNs, guard);
-                endPass();
-                sockets.endPass(nowNs);
+            while (wasReplaced && standby.awaitTakeover()) {
+                thread = Thread.currentThread();
+                wasReplaced = !runUntilEnd(true);
+            }
+        } catch (InterruptedException e) {
+            onInterrupted(e);
+            stop();
+        }
+    }
+
+    /** Runs the loop until it ends. Returns false if the other thread has taken over before that. */
+    private boolean runUntilEnd(boolean takesOver) {
+        boolean isOwner = true;
+        try {
+            if (takesOver) {
+                runCompletions();
+                finishIteration();
+            }
+            while (isOwner && !isClosed()) {
+                isOwner = iterate();
             }
         } catch (IOException e) {
             onFailure.accept(new UncheckedIOException("the selector failed; this host is shutting down", e));
         } catch (InterruptedException e) {
-            onFailure.accept(new IllegalStateException(
-                    "the host's thread must not be interrupted; this host is shutting down", e));
+            onInterrupted(e);
         } catch (Error e) {
             onFailure.accept(e);
         } finally {
-            closing.countDown();
-            close(sockets);
+            if (isOwner) {
+                end();
+            }
         }
+        return isOwner;
+    }
+
+    private void onInterrupted(InterruptedException e) {
+        onFailure.accept(
+                new IllegalStateException("the host's thread must not be interrupted; this host is shutting down", e));
+    }
+
+    private void end() {
+        closing.countDown();
+        standby.close();
+        try {
+            close(sockets);
+        } finally {
+            ended.countDown();
+        }
+    }
+
+    /** Returns false if the other thread has taken over, and finishes this iteration. */
+    private boolean iterate() throws IOException, InterruptedException {
+        sleepThroughPause();
+        select();
+        sockets.drainRested();
+        hints();
+        posted.run(guard);
+        refreshNow();
+        timers.run(nowNs, guard);
+        endPass();
+        if (write != null) {
+            if (!runWrite()) {
+                return false;
+            }
+            runCompletions();
+        }
+        finishIteration();
+        return true;
+    }
+
+    private boolean runWrite() {
+        if (!hasStandby) {
+            hasStandby = true;
+            new Thread(() -> run(false), thread.getName()).start(); // It is a daemon if this thread is.
+        }
+        Runnable due = write;
+        write = null;
+        return standby.cover(() -> guarded(due));
+    }
+
+    private void runCompletions() {
+        refreshNow();
+        posted.run(guard);
+        endPass();
+    }
+
+    private void finishIteration() {
+        if (!lastTasks.isEmpty() && !polling.isBackingOff(nowNs)) {
+            yieldCpu(); // Whoever the datagrams have woken comes first, if it waits for this very core.
+        }
+        for (Runnable task = lastTasks.poll(); task != null; task = lastTasks.poll()) {
+            guarded(task);
+            endPass();
+        }
+        sockets.endPass(nowNs);
     }
 
     /** Releases the resources of a loop that never ran or has stopped. */
@@ -186,7 +280,7 @@ final class HostLoop implements Executor {
     }
 
     private void select() throws IOException {
-        if (!passTasks.isEmpty() || sockets.hasWork()) {
+        if (!passTasks.isEmpty() || !lastTasks.isEmpty() || write != null || sockets.hasWork()) {
             selector.selectNow(drain);
         } else {
             idleSinceNs = sinceOrigin();
@@ -196,14 +290,6 @@ final class HostLoop implements Executor {
             wake();
         }
         refreshNow();
-    }
-
-    /** Yields the CPU, at most once per iteration. */
-    void yieldOnce() {
-        if (lastYieldNs != nowNs && !polling.isBackingOff(nowNs)) {
-            lastYieldNs = nowNs;
-            yieldCpu();
-        }
     }
 
     /** Yields the CPU and returns the time afterwards. */

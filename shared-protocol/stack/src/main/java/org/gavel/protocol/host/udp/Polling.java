@@ -2,16 +2,16 @@ package org.gavel.protocol.host.udp;
 
 /**
  * Decides whether the event loop busy-polls briefly before it sleeps. Waking a sleeping core takes as long as
- * processing a command, so the loop polls while datagrams arrive in quick succession. It never polls below about 5,000
- * datagrams per second, or when the machine has other work.
+ * processing a command, so the loop polls while most of its waits are short enough for polling to end them. It never
+ * polls below about 1,600 datagrams per second, except once after a burst, or when the machine has other work.
  */
 final class Polling {
-    /**
-     * Polling through a whole fsync would nearly triple the processor time at 1,000 commands a second, for little gain.
-     */
-    static final long POLL_NS = 100_000;
-    /** Polling starts after this many consecutive waits of at most twice the polling time. */
-    static final int SHORT_WAITS = 8;
+    /** This covers a command's round trip with the fsync of a fast disk. */
+    static final long POLL_NS = 500_000;
+    /** Polling starts after this many consecutive waits of at most the polling time. */
+    static final int SHORT_WAITS = 12;
+    /** A longer wait stops the polling, until this many short ones have made up for it. */
+    static final int LONG_WAIT_COST = 4;
     /**
      * A yield that takes longer has lost the core to a busy thread. A sleeping thread would have regained it at once.
      */
@@ -32,7 +32,9 @@ final class Polling {
 
     /** Records that the loop was idle, either polling or asleep, between these two times. */
     void waited(long fromNs, long untilNs) {
-        shortWaits = untilNs - fromNs > 2 * POLL_NS ? 0 : Math.min(SHORT_WAITS, shortWaits + 1);
+        shortWaits = untilNs - fromNs > POLL_NS
+                ? Math.max(0, shortWaits - LONG_WAIT_COST)
+                : Math.min(SHORT_WAITS, shortWaits + 1);
     }
 
     /** Records that the loop yielded the CPU between these two times. */

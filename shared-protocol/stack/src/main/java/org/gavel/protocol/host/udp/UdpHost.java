@@ -25,7 +25,7 @@ import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.ClusterListing;
 
 /**
- * The real host: one thread, one selector. Between {@link #open} and {@link #start} the opener's thread may use it to build protocols on;
+ * The real host: one thread at a time, one selector. Between {@link #open} and {@link #start} the opener's thread may use it to build protocols on;
  * from then on only its own, which {@link #execute} reaches from any other.
  */
 public final class UdpHost implements Host, Executor, AutoCloseable {
@@ -50,6 +50,7 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
         loop = new HostLoop(selector, settings.onFailure());
         firstNumber = lasting == null ? 0 : lasting.firstNumber();
         store = lasting == null ? new MemoryStore(new MemoryStore.Disk(), loop.passTasks()::addCompletion) : lasting.source().open(this);
+        store.borrow(loop::lend);
         this.sockets = new Sockets(settings, policy, selector, new FromSockets(), System::nanoTime);
     }
 
@@ -242,13 +243,10 @@ public final class UdpHost implements Host, Executor, AutoCloseable {
         loop.passTasks().addFlush(task);
     }
 
-    /** Whoever the datagrams have woken comes first, should it wait for this very core. */
     @Override
     public void afterFlush(Runnable task) {
-        Host.super.afterFlush(() -> {
-            loop.yieldOnce();
-            task.run();
-        });
+        assert loop.isOwnThread();
+        loop.runLast(task);
     }
 
     @Override

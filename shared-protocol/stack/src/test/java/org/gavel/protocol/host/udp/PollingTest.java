@@ -16,11 +16,30 @@ class PollingTest {
     }
 
     @Test
-    void shouldSleepAt4000DatagramsASecondAndThroughAShortBurst() {
-        waits(1_000, 250_000);
+    void shouldSleepAt1500DatagramsASecondAndThroughAShortBurst() {
+        waits(1_000, 666_000);
         waits(Polling.SHORT_WAITS - 1, 50_000);
 
         assertThat(polling.shouldPoll(nowNs)).isFalse();
+    }
+
+    @Test
+    void shouldNotPollOnAnAuctioneerWith1000BidsASecond() {
+        for (int bid = 0; bid < 1_000; bid++) {
+            for (long waitNs : new long[] {250_000, 50_000, 700_000}) {
+                assertThat(polling.shouldPoll(nowNs)).isFalse();
+                waits(1, waitNs);
+            }
+        }
+    }
+
+    @Test
+    void shouldSoonPollAgainAfterOneLongWait() {
+        waits(100, 300_000);
+        waits(1, 2_000_000);
+        waits(Polling.LONG_WAIT_COST, 300_000);
+
+        assertThat(polling.shouldPoll(nowNs)).isTrue();
     }
 
     @Test
