@@ -41,6 +41,7 @@ class CorrectionsInHistoryTest {
     }
 
     private LedgerEntry record(Function<Changes, Change> change) {
+        cluster.run(100); // The hammer is an entry of its own, which follows the clerk's command.
         List<LedgerEntry> entries = evening.await(
                         desk.record(change.apply(evening.await(desk.ledger()).changes()), "Tom has left"))
                 .entries();

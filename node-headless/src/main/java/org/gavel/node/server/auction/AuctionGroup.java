@@ -584,6 +584,7 @@ public final class AuctionGroup {
                 replica.pause(reason);
                 clock.lose();
                 auctioneer.onPaused();
+                heartbeats.announcePause();
             } else {
                 replica.unpause();
                 clock.start();

@@ -34,17 +34,30 @@ final class HeartbeatSender {
 
     /** Sends the auctioneer's heartbeat, which lists the living members. */
     void sendToFollowers() {
-        List<Uid> members = roster.living().stream().map(NodeRef::uid).toList();
-        otherMembers().forEach(to -> send(to, clock.heardMs(), members));
+        Message beat = auctioneersHeartbeat();
+        otherMembers().forEach(to -> context.links().sendUnreliable(to, number, beat));
+    }
+
+    /**
+     * Sends it reliably, because the followers can replace a paused auctioneer only when they all know of the pause.
+     */
+    void announcePause() {
+        Message beat = auctioneersHeartbeat();
+        otherMembers().forEach(to -> context.links().send(to, number, beat));
+    }
+
+    private Message auctioneersHeartbeat() {
+        return heartbeat(
+                clock.heardMs(), roster.living().stream().map(NodeRef::uid).toList());
     }
 
     /** Sends a follower's heartbeat. */
     void sendTo(NodeRef node) {
-        send(node, clock.heardMs(), List.of());
+        context.links().sendUnreliable(node, number, heartbeat(clock.heardMs(), List.of()));
     }
 
     void sendToClient(NodeRef client) {
-        send(client, clock.nowMs(), List.of());
+        context.links().sendUnreliable(client, number, heartbeat(clock.nowMs(), List.of()));
     }
 
     /** Returns the living members other than this node. */
@@ -52,18 +65,8 @@ final class HeartbeatSender {
         return roster.living().stream().filter(m -> !context.isSelf(m));
     }
 
-    private void send(NodeRef to, long timeMs, List<Uid> members) {
-        context.links()
-                .sendUnreliable(
-                        to,
-                        number,
-                        new Message.Heartbeat(
-                                view.get(),
-                                log.epoch(),
-                                log.lastIndex(),
-                                log.committedIndex(),
-                                timeMs,
-                                members,
-                                log.isPausedLeader()));
+    private Message heartbeat(long timeMs, List<Uid> members) {
+        return new Message.Heartbeat(
+                view.get(), log.epoch(), log.lastIndex(), log.committedIndex(), timeMs, members, log.isPausedLeader());
     }
 }

@@ -48,6 +48,7 @@ final class Detours {
     private static final int MISSED_MAX = 10;
 
     private static final int MACHINES_PER_ROUND = 3;
+    private static final int DATAGRAMS_PER_ROUND = 1 + 2 * MACHINES_PER_ROUND;
 
     /** These rounds of a search check all nodes of their machines, because a firewall may admit only one of them. */
     private static final Set<Integer> WIDE_ROUNDS = Set.of(2, 4);
@@ -113,16 +114,25 @@ final class Detours {
 
     /** Returns true if datagrams that this relay passes on from this peer are accepted. */
     boolean accepts(Address peer, Address relay) {
+        return isInUse(peer, relay) || isRelay(relay);
+    }
+
+    boolean isInUse(Address peer, Address relay) {
         Path path = paths.get(peer);
-        return path != null && relay.equals(path.relay) || isRelay(relay);
+        return path != null && relay.equals(path.relay);
     }
 
     boolean isRelay(Address address) {
         return relays.get().contains(address);
     }
 
-    /** Records that a question to this peer is waiting for its answer. */
-    void onUnanswered(Address peer) {
+    /**
+     * Records that a question to this peer is waiting for its answer.
+     *
+     * @param repeatPauseMs how long a busy node waits between two datagrams to that peer; a search makes up for the
+     *     several of each round
+     */
+    void onUnanswered(Address peer, long repeatPauseMs) {
         if (host.staysHere(peer)) {
             return;
         }
@@ -132,7 +142,9 @@ final class Detours {
             path.unansweredSinceMs = nowMs;
         }
         path.askedMs = nowMs;
-        if (nowMs - path.unansweredSinceMs >= path.patienceMs(nowMs)) {
+        long quietMs = nowMs - Math.max(path.unansweredSinceMs, path.lastRoundMs);
+        if (nowMs - path.unansweredSinceMs >= path.patienceMs(nowMs)
+                && quietMs >= DATAGRAMS_PER_ROUND * repeatPauseMs) {
             checkIfDue(peer, path);
         }
     }

@@ -209,7 +209,7 @@ public final class LinkLayer implements Links, DatagramReceiver {
             outlet.unnumbered(links.find(receiver), to, receiver, frame);
         }
         if (message instanceof Message.Probe probe) {
-            detours.onUnanswered(to);
+            detours.onUnanswered(to, listener.repeatPauseMs(probe.target()));
             if (group != LINK_GROUP && linkedAt(probe.target()) == null) {
                 whereabouts.ofUnlinked(probe.target(), to); // If the peer has sent from another address, the next probe goes there.
             }
@@ -304,7 +304,7 @@ public final class LinkLayer implements Links, DatagramReceiver {
         }
         arm(link);
         if (overdue) {
-            detours.onUnanswered(link.address());
+            detours.onUnanswered(link.address(), link.send.pauseMs);
         }
         if (report) {
             listener.onUnacknowledged(link.peer);

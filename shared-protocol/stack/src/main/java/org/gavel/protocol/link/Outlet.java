@@ -146,10 +146,11 @@ final class Outlet {
             DatagramCodec.protect(buffer, length);
         }
         if (relay != null) {
-            // A detour has two chances to lose a datagram, so it gets two copies.
             Message request = new Message.Relay(to, Arrays.copyOf(buffer, length));
             along(relay, null, request);
-            along(relay, null, request);
+            if (detours.isInUse(to, relay)) {
+                along(relay, null, request); // A detour has two chances to lose a datagram.
+            }
             return;
         }
         tally.sent++;

@@ -35,7 +35,7 @@ class DetourSearchTest {
                 .add(relay));
 
         for (int second = 0; second < 60; second++) {
-            peers.forEach(detours::onUnanswered);
+            peers.forEach(peer -> detours.onUnanswered(peer, 0));
             network.run(1_000);
         }
 
@@ -60,7 +60,7 @@ class DetourSearchTest {
             if (isReordered) {
                 Collections.shuffle(relays, random);
             }
-            detours.onUnanswered(peer);
+            detours.onUnanswered(peer, 0);
             network.run(100);
         }
 
