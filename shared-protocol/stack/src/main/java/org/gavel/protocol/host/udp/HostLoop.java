@@ -16,7 +16,7 @@ import org.gavel.protocol.identity.Address;
 
 /**
  * A host's event loop. It decides when its thread sleeps, what wakes it, and the order of work in each iteration. One
- * thread runs it at a time, and only a write that blocks makes another take over ({@link Standby}).
+ * thread runs it at a time, and only a write that blocks makes another take over ({@link SpareThread}).
  */
 final class HostLoop implements Executor {
     private final Selector selector;
@@ -25,7 +25,7 @@ final class HostLoop implements Executor {
     private final PassTasks passTasks = new PassTasks();
     private final PostedTasks posted = new PostedTasks();
     private final Polling polling = new Polling();
-    private final Standby standby = new Standby();
+    private final SpareThread spare = new SpareThread();
     private final Queue<Runnable> lastTasks = new ArrayDeque<>();
     private final CountDownLatch closing = new CountDownLatch(1);
     private final CountDownLatch ended = new CountDownLatch(1);
@@ -35,7 +35,7 @@ final class HostLoop implements Executor {
     private Sockets sockets;
     private Consumer<Address> hints;
     private volatile Thread thread;
-    private boolean hasStandby;
+    private boolean hasSpare;
     /** The store's write that is due at the end of this iteration, or null. */
     private Runnable write;
 
@@ -162,7 +162,7 @@ final class HostLoop implements Executor {
     private void run(boolean isFirst) {
         boolean wasReplaced = !isFirst || !runUntilEnd(false);
         try {
-            while (wasReplaced && standby.awaitTakeover()) {
+            while (wasReplaced && spare.awaitTakeover()) {
                 thread = Thread.currentThread();
                 wasReplaced = !runUntilEnd(true);
             }
@@ -204,7 +204,7 @@ final class HostLoop implements Executor {
 
     private void end() {
         closing.countDown();
-        standby.close();
+        spare.close();
         try {
             close(sockets);
         } finally {
@@ -233,13 +233,13 @@ final class HostLoop implements Executor {
     }
 
     private boolean runWrite() {
-        if (!hasStandby) {
-            hasStandby = true;
+        if (!hasSpare) {
+            hasSpare = true;
             new Thread(() -> run(false), thread.getName()).start(); // It is a daemon if this thread is.
         }
         Runnable due = write;
         write = null;
-        return standby.cover(() -> guarded(due));
+        return spare.cover(() -> guarded(due));
     }
 
     private void runCompletions() {

@@ -14,7 +14,7 @@
  * <p>Its address: a host that receives on a card looks once a second whether the machine still has that address ({@code AddressWatch}); where it has another one, both
  * channels are opened there, the same peers are watched, and the receiver is notified. {@code NetworkFailover} decides when it returns to a network that it had to leave.
  * <p>A pass ({@code HostLoop}): select; read every ready channel until empty or {@code DATAGRAMS_PER_CHANNEL_MAX}; crash hints; tasks posted by other threads; due
- * timers; then the end of the pass in its ranks; a short write of the store, for which a {@code Standby} covers, and its completions.
+ * timers; then the end of the pass in its ranks; a short write of the store, for which a {@code SpareThread} covers, and its completions.
  * While datagrams follow each other closely it looks for the next before it sleeps ({@code Polling}).
  * A host that has been reading for seconds without catching up discards the rest ({@code Backlog}).
  * A paused host does none of it and hears afterwards what its sockets kept.

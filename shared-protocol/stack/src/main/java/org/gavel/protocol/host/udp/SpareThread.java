@@ -4,7 +4,7 @@ package org.gavel.protocol.host.udp;
  * Lets an event loop make a call that may block, such as an fsync. A second thread stands by, and takes the loop over
  * if the call lasts. The two threads then swap their roles. The one that stands by sleeps while no calls are made.
  */
-final class Standby {
+final class SpareThread {
     /** A call holds up the loop for at most twice this time, which is less than any timeout of the protocols. */
     private static final long CHECK_MS = 5;
 
