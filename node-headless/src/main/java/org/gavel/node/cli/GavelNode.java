@@ -12,6 +12,7 @@ import org.gavel.node.catalogue.postgres.DatabaseUrl;
 import org.gavel.node.cli.admin.ConfigCommand;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.command.CommandContext;
+import org.gavel.node.cli.command.HeadStart;
 import org.gavel.node.cli.command.ShellSyntax;
 import org.gavel.node.cli.command.Surroundings;
 import org.gavel.node.cli.event.EventCommands;
@@ -68,12 +69,15 @@ public final class GavelNode {
         QuickStart.configure();
         RunLength length = RunLength.of(meant(args));
         if (length != RunLength.LONG) {
-            OptionalInt exitCode = CachedCommand.run(args, length == RunLength.ONE_REQUEST);
+            OptionalInt exitCode = CachedCommand.run(args, length.use());
             if (exitCode.isPresent()) {
                 System.exit(exitCode.getAsInt());
             }
         }
-        if (length == RunLength.ONE_REQUEST || length == RunLength.INSTANT || !ProgramInMemory.run(GavelNode.class, args, () -> neededEntries(args))) {
+        if (length.isMomentary() || !ProgramInMemory.run(GavelNode.class, args, () -> neededEntries(args))) {
+            if (length.isClient()) {
+                new HeadStart().start();
+            }
             StandardStream.install();
             CommandContext context = Surroundings.ofProcess();
             AccountFolders.settingsWarning(context.environment(), Computer.Platform.current()).ifPresent(context.lines()::err);

@@ -2,6 +2,8 @@ package org.gavel.node.cli;
 
 import java.util.List;
 import java.util.Locale;
+import org.gavel.node.cli.output.StandardStream;
+import org.gavel.node.runtime.cache.CachedCommand;
 
 /**
  * Says how long a run of the program takes, which decides how it starts. All but a long run may use a class archive in
@@ -10,10 +12,14 @@ import java.util.Locale;
 enum RunLength {
     /** The run only prints a text, such as the help. */
     INSTANT,
+    /** The run reads a file, and needs no cluster. */
+    OFFLINE,
     /** The run asks the cluster once, and prints the answer. */
     ONE_REQUEST,
     /** The run ends by itself, usually within seconds, but may work on files or ask a question. */
     SHORT,
+    /** The run is the client's shell. */
+    SHELL,
     /** The run goes on until it is stopped, starts other processes, or computes for a long time. */
     LONG;
 
@@ -28,11 +34,28 @@ enum RunLength {
             if (option.startsWith("--watch")) {
                 return LONG;
             }
-            if (List.of("--help", "-h", "--version", "-v").contains(option) && length != LONG) {
+            if (List.of("--help", "-h", "--version", "-v").contains(option) && length != LONG && length != SHELL) {
                 length = INSTANT;
             }
         }
         return length;
+    }
+
+    CachedCommand.Use use() {
+        if (this == SHELL && StandardStream.isTerminal()) {
+            return CachedCommand.Use.PROMPT;
+        }
+        return this == ONE_REQUEST ? CachedCommand.Use.TYPICAL : CachedCommand.Use.OTHER;
+    }
+
+    /** Returns whether the run ends too soon to be worth protecting against a new jar. */
+    boolean isMomentary() {
+        return this == INSTANT || this == ONE_REQUEST;
+    }
+
+    /** Returns whether the run opens a client at once. */
+    boolean isClient() {
+        return this == ONE_REQUEST || this == SHORT || this == SHELL;
     }
 
     private static RunLength usual(Subcommand command) {
@@ -40,7 +63,8 @@ enum RunLength {
             case HELP, CONFIG, PHRASE -> INSTANT;
             case STATUS, LIST, START, BID, LEAVE -> ONE_REQUEST;
             case JOIN, CLERK, PICTURES -> LONG;
-            case LOTS -> SHORT;
+            case LOTS -> OFFLINE;
+            case CLIENT -> SHELL;
             default -> command.isInShell() ? SHORT : LONG;
         };
     }

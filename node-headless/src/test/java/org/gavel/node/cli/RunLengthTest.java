@@ -17,7 +17,7 @@ class RunLengthTest {
         "explain -h --watch, LONG",
         "node --name -h, LONG",
         "join lamp-1, LONG",
-        "client, LONG",
+        "client, SHELL",
         "event run hall, LONG"
     })
     void shouldTellHowLongACommandRuns(String line, RunLength length) {

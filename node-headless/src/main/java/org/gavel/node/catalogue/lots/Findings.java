@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.gavel.node.catalogue.lots.LotsFileException.Mistake;
 import org.gavel.node.catalogue.lots.table.Row;
 
@@ -58,10 +59,11 @@ final class Findings {
     }
 
     private boolean repeatsHeader(Row row) {
-        return row.cells().stream()
-                .map(cell -> TableHeader.oneLine(cell.text()))
-                .toList()
-                .equals(columns.header().names());
+        List<String> names = columns.header().names();
+        return row.cells().size() == names.size()
+                && IntStream.range(0, names.size()).allMatch(column -> TableHeader.oneLine(
+                                row.cells().get(column).text())
+                        .equals(names.get(column)));
     }
 
     /** A stray quote runs to the end of the text, or to the next quote. Its cell then holds the rest of its row. */
@@ -122,7 +124,9 @@ final class Findings {
     /** Returns a cell's text, and records a mistake if the cell is unusable or damaged. */
     String text(Row row, Meaning meaning) {
         String text = Normalizer.normalize(columns.in(row, meaning).text(), Normalizer.Form.NFC)
-                .replaceAll("[\\u00a0\\u2007\\u202f]", " ");
+                .replace('\u00a0', ' ')
+                .replace('\u2007', ' ')
+                .replace('\u202f', ' ');
         if (isUsable(row, meaning) && text.indexOf(DAMAGED) >= 0) {
             mistake(row, meaning, "contains a corrupted character; retype it");
         }

@@ -70,7 +70,11 @@ final class ListCurrency {
     /** Returns whether the headers or these amounts name a currency in which 12,500 may be twelve and a half. */
     boolean mayHaveThousandths(List<String> amounts) {
         return Currencies.mayHaveThousandths(currency)
-                || amounts.stream().map(ListCurrency::namedIn).anyMatch(Currencies::mayHaveThousandths);
+                || amounts.stream()
+                        .distinct()
+                        .map(ListCurrency::namedIn)
+                        .distinct()
+                        .anyMatch(Currencies::mayHaveThousandths);
     }
 
     private static String namedIn(String amount) {

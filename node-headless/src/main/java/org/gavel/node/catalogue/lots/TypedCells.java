@@ -2,6 +2,7 @@ package org.gavel.node.catalogue.lots;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import org.gavel.node.catalogue.lots.table.Row;
 import org.gavel.protocol.money.AmountNotation;
 import org.gavel.protocol.money.Money;
@@ -12,6 +13,8 @@ import org.gavel.protocol.text.PlainText;
  * {@link IllegalArgumentException} that says what to type.
  */
 public final class TypedCells {
+    private static final Pattern PLUS_SIGN = Pattern.compile("^\\+(?=.)");
+
     private TypedCells() {}
 
     public static String line(String typed) {
@@ -36,7 +39,7 @@ public final class TypedCells {
     }
 
     private static Row.Cell amountCell(String typed) {
-        return Row.Cell.of(line(typed).replaceFirst("^\\+(?=.)", ""), null);
+        return Row.Cell.of(PLUS_SIGN.matcher(line(typed)).replaceFirst(""), null);
     }
 
     /** Returns a quantity, or 0 if there is no limit. */

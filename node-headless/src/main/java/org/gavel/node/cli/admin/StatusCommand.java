@@ -1,5 +1,6 @@
 package org.gavel.node.cli.admin;
 
+import java.util.concurrent.CompletableFuture;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
@@ -11,6 +12,7 @@ import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.web.Computer;
+import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,7 +29,9 @@ public final class StatusCommand extends ClientCommand {
     @Override
     public int run(AuctionHouse house) {
         if (!watch) {
-            show(await(house.status()), WebNodes.of(house), house.bidderId());
+            CompletableFuture<ClusterStatus> status = house.status();
+            CompletableFuture<WebDirectory> directory = house.webDirectory();
+            show(await(status), WebNodes.of(directory), house.bidderId());
             return ExitCode.DONE;
         }
         if (context.shell() != null) {
@@ -45,7 +49,7 @@ public final class StatusCommand extends ClientCommand {
     private void redraw(AuctionHouse house) {
         try {
             ClusterStatus status = await(house.status());
-            WebNodes web = WebNodes.of(house);
+            WebNodes web = WebNodes.of(house.webDirectory());
             clear();
             show(status, web, house.bidderId());
         } catch (ClientException e) {

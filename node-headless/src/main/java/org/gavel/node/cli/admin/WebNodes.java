@@ -5,10 +5,10 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.gavel.node.cli.command.ClientCommand;
-import org.gavel.node.client.GuestApi;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.protocol.web.WebAddress;
 import org.gavel.protocol.web.WebDirectory;
@@ -23,9 +23,9 @@ record WebNodes(List<WebAddress> addresses, List<String> living) {
     /** The rest of the status is worth more than these addresses, especially in a cluster that is in trouble. */
     private static final long DIRECTORY_MS_MAX = 1_000;
 
-    /** Looks the nodes up. There are none if the cluster does not name them in time. */
-    static WebNodes of(GuestApi house) {
-        WebDirectory directory = ClientCommand.await(house.webDirectory()
+    /** Waits for the directory, and probes its nodes. There are none if the cluster does not name them in time. */
+    static WebNodes of(CompletableFuture<WebDirectory> requested) {
+        WebDirectory directory = ClientCommand.await(requested
                 .exceptionally(failure -> WebDirectory.EMPTY)
                 .completeOnTimeout(WebDirectory.EMPTY, DIRECTORY_MS_MAX, TimeUnit.MILLISECONDS));
         return new WebNodes(directory.addresses(), ClientCommand.await(WebAddresses.living(directory)));

@@ -6,24 +6,39 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.gavel.node.runtime.cache.ClassArchives.Kind;
 import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.jline.utils.Signals;
 
 /**
- * Runs a short command in a second JVM, with a class archive. A jar cannot name an archive, and two starts with one are
- * much quicker than one without. The second process has the streams of the first, and ends when the first does.
+ * Runs a client command in a second JVM, with a class archive. A jar cannot name an archive, and two starts with one
+ * are much quicker than one without. The second process has the streams of the first, and ends when the first does.
  *
  * <p>The user waits for everything that the first process does, so its usual path avoids lambdas and patterns.
  */
 public final class CachedCommand {
+    /** Says what a command means for the cache. */
+    public enum Use {
+        /** The command loads what most commands do, so the archive may be made from its run. */
+        TYPICAL,
+        /** The command is a prompt on a terminal, where Ctrl-C must not end the process. */
+        PROMPT,
+        OTHER
+    }
+
     private static final String CACHE = "commands";
     /** This property is set only in the second process. It holds the process ID of the first. */
     private static final String FIRST = "gavel.firstProcess";
-    /** A command whose first process was killed ends within this time. */
+    /** A command whose first process was killed ends within this time, which grows as the command goes on. */
     private static final long WATCH_MS = 50;
+    /** An idle shell checks its first process this often. */
+    private static final long WATCH_MS_MAX = 500;
     /** The exit code of a process that SIGKILL has ended. */
     private static final int KILLED = 137;
     /** A file in these folders is an open descriptor, as from a shell's {@code <(...)}, which Java does not pass on. */
@@ -34,10 +49,9 @@ public final class CachedCommand {
     /**
      * Runs the command in a second process if that is quicker, or helps to make later commands quicker.
      *
-     * @param isTypical whether the command loads what most commands do, so that the archive may be made from its run
      * @return its exit code, or empty if the caller must run it
      */
-    public static OptionalInt run(String[] args, boolean isTypical) {
+    public static OptionalInt run(String[] args, Use use) {
         if (System.getProperty(FIRST) != null) {
             new Watch().start();
             return OptionalInt.empty();
@@ -48,20 +62,23 @@ public final class CachedCommand {
                 || namesDescriptor(System.getenv().values())) {
             return OptionalInt.empty();
         }
-        Optional<List<String>> properties = JvmFlags.onlyProperties();
-        if (properties.isEmpty()) {
+        // Both steps load many classes, so they use a core each.
+        FutureTask<Optional<List<String>>> options = new FutureTask<>(new OwnOptions());
+        new Thread(options, "read-options").start();
+        Path cache = CachedCopy.cacheFolder(CACHE);
+        Optional<List<String>> properties;
+        try (CachedCopy copy = CachedCopy.find(jar.get(), cache).orElse(null)) {
+            properties = options.get();
+            if (properties.isPresent() && copy != null && copy.has(Kind.COMMAND.archive())) {
+                return run(copy, new ClassArchives(copy, List.of(), Kind.COMMAND), properties.get(), args, use);
+            }
+        } catch (ExecutionException e) {
+            return OptionalInt.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
             return OptionalInt.empty();
         }
-        Path cache = CachedCopy.cacheFolder(CACHE);
-        Optional<CachedCopy> found = CachedCopy.find(jar.get(), cache);
-        if (found.isPresent()) {
-            try (CachedCopy copy = found.get()) {
-                if (copy.has(Kind.COMMAND.archive())) {
-                    return run(copy, new ClassArchives(copy, List.of(), Kind.COMMAND), properties.get(), args);
-                }
-            }
-        }
-        return isTypical && ArchiveMaker.beginAttempt(cache)
+        return properties.isPresent() && use == Use.TYPICAL && ArchiveMaker.beginAttempt(cache)
                 ? runAndList(jar.get(), cache, properties.get(), args)
                 : OptionalInt.empty();
     }
@@ -91,7 +108,7 @@ public final class CachedCommand {
         try (CachedCopy copy = opened.get();
                 ClassArchives archives = new ClassArchives(copy, List.of(), Kind.COMMAND)) {
             copy.keep();
-            exitCode = run(copy, archives, properties, args);
+            exitCode = run(copy, archives, properties, args, Use.TYPICAL);
             if (exitCode.isPresent() && exitCode.getAsInt() != 0) {
                 ArchiveMaker.withdrawAttempt(cache); // A command that failed has loaded too little.
             } else if (archives.keepList(Kind.COMMAND)) {
@@ -103,7 +120,8 @@ public final class CachedCommand {
         return exitCode;
     }
 
-    private static OptionalInt run(CachedCopy copy, ClassArchives archives, List<String> properties, String[] args) {
+    private static OptionalInt run(
+            CachedCopy copy, ClassArchives archives, List<String> properties, String[] args, Use use) {
         List<String> flags = new ArrayList<>(properties);
         flags.addAll(archives.flags(Kind.COMMAND));
         flags.add(JvmFlags.PRIVATE_JAR);
@@ -114,7 +132,14 @@ public final class CachedCommand {
                 .inheritIO();
         Stop stop = new Stop();
         try {
-            return OptionalInt.of(ShutdownHooks.add(stop) ? await(stop.guard(prepared)) : KILLED);
+            if (!ShutdownHooks.add(stop)) {
+                return OptionalInt.of(KILLED);
+            }
+            Process second = stop.guard(prepared);
+            if (use == Use.PROMPT) {
+                Signals.register("INT", () -> {}); // The terminal sends Ctrl-C to the second process too.
+            }
+            return OptionalInt.of(await(second));
         } catch (IOException e) {
             return OptionalInt.empty();
         }
@@ -126,6 +151,13 @@ public final class CachedCommand {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return KILLED;
+        }
+    }
+
+    private static final class OwnOptions implements Callable<Optional<List<String>>> {
+        @Override
+        public Optional<List<String>> call() {
+            return JvmFlags.onlyProperties();
         }
     }
 
@@ -162,8 +194,10 @@ public final class CachedCommand {
         @Override
         public void run() {
             Optional<ProcessHandle> parent;
+            long pauseMs = WATCH_MS;
             do {
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WATCH_MS));
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(pauseMs));
+                pauseMs = Math.min(WATCH_MS_MAX, pauseMs + 1);
                 parent = ProcessHandle.current().parent();
             } while (parent.isPresent() && parent.get().pid() == startedPid());
             Runtime.getRuntime().halt(KILLED);

@@ -24,6 +24,7 @@ public final class CachedNodes implements AutoCloseable {
     public CachedNodes(JvmLauncher original) {
         this.original = original;
         copy = CachedCopy.ownJar(original.classPath())
+                .filter(jar -> !original.flags().contains(JvmFlags.PRIVATE_JAR)) // The app has a copy of its own.
                 .flatMap(jar -> CachedCopy.open(jar, CachedCopy.cacheFolder(CACHE)))
                 .orElse(null);
         archives = copy == null ? null : new ClassArchives(copy, JvmFlags.given(), Kind.NODE);

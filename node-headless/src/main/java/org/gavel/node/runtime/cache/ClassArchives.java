@@ -42,6 +42,9 @@ public final class ClassArchives implements AutoCloseable {
                 "org/gavel/node/text/",
                 "picocli/",
                 "com/ibm/icu/",
+                "org/jline/reader/",
+                "org/jline/terminal/",
+                "org/jline/utils/",
                 "org/apache/commons/csv/",
                 "com/google/gson/");
 
@@ -149,7 +152,7 @@ public final class ClassArchives implements AutoCloseable {
             Optional<Path> list = longestList(kind);
             if (list.isPresent() && !end.isDone()) {
                 due.remove(kind);
-                make(kind, list.get(), end);
+                make(kind, List.of(list.get()), end);
             }
         }
     }
@@ -163,10 +166,12 @@ public final class ClassArchives implements AutoCloseable {
         return list.isPresent();
     }
 
-    /** Makes the archive from the list that the copy has kept. */
-    void makeFromKeptList(Kind kind) throws IOException {
+    /** Makes the archive from the list that the copy has kept, and that of a process that has run since. */
+    void makeWithKeptList(Kind kind) throws IOException {
         if (toMake.contains(kind)) {
-            make(kind, copy.file(kind.list()), new CompletableFuture<>());
+            List<Path> lists = new ArrayList<>(List.of(copy.file(kind.list())));
+            longestList(kind).ifPresent(lists::add);
+            make(kind, lists, new CompletableFuture<>());
         }
     }
 
@@ -177,15 +182,20 @@ public final class ClassArchives implements AutoCloseable {
                 .max(Comparator.comparingLong(file -> file.toFile().length()));
     }
 
-    private void make(Kind kind, Path growingList, CompletableFuture<?> end) throws IOException {
-        String text = Files.readString(growingList, StandardCharsets.ISO_8859_1);
-        List<String> lines = new ArrayList<>(
-                text.substring(0, text.lastIndexOf('\n') + 1).lines().toList());
+    private void make(Kind kind, List<Path> lists, CompletableFuture<?> end) throws IOException {
+        Set<String> lines = new LinkedHashSet<>();
+        for (Path growing : lists) {
+            String text = Files.readString(growing, StandardCharsets.ISO_8859_1);
+            // The numbers are those of one process, and only the classes of a custom loader, which have a source, need
+            // them.
+            text.substring(0, text.lastIndexOf('\n') + 1)
+                    .lines()
+                    .filter(line -> !line.contains(" source: "))
+                    .forEach(line -> lines.add(line.replaceFirst(" id: \\d+$", "")));
+        }
         // Java would link picocli's classes for such a lambda, and then leave them out because of their old format.
         lines.removeIf(line -> line.startsWith("@lambda-proxy") && line.contains("picocli/"));
-        Set<String> unlisted = classesIn(kind.folders);
-        lines.forEach(line -> unlisted.remove(line.split(" ", 2)[0]));
-        lines.addAll(unlisted);
+        lines.addAll(classesIn(kind.folders));
         Path list = Files.writeString(
                 work.path().resolve("classes"), String.join("\n", lines) + "\n", StandardCharsets.ISO_8859_1);
         Path archive = work.path().resolve(kind.archive());

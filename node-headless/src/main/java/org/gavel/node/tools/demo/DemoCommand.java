@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.gavel.node.runtime.cache.CachedNodes;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.text.BoundedCommand;
 import org.gavel.node.verification.linearizability.HistoryRecorder;
@@ -49,7 +50,8 @@ public final class DemoCommand extends BoundedCommand {
         DemoReport report = json ? new JsonReport(out) : new TextReport(out, new Ink(terminal, environment, Computer.Platform.current()));
         try (HistoryRecorder recorder = new HistoryRecorder(history == null ? Writer.nullWriter() : Files.newBufferedWriter(history),
                 () -> System.currentTimeMillis() * 1_000, "demo", false);
-             Demo demo = new Demo(JvmLauncher.current(), nodes, report, recorder)) {
+             CachedNodes cache = new CachedNodes(JvmLauncher.current());
+             Demo demo = new Demo(cache.launcher(), nodes, report, recorder)) {
             return demo.run() ? 0 : 1;
         }
     }

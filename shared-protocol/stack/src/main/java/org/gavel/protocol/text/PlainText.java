@@ -1,17 +1,27 @@
 package org.gavel.protocol.text;
 
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Sanitises text from other parties for the terminal and the desktop app, so that it cannot affect the text around it.
  */
 public final class PlainText {
+    private static final Pattern LINE_BREAK = Pattern.compile("\\R");
+    private static final Pattern SPACES = Pattern.compile("[\\h\\v]+");
+
     private PlainText() {}
 
     /** Replaces control characters, including line breaks, with '?' and removes bidirectional controls. */
     public static String line(String text) {
         StringBuilder line = new StringBuilder(text.length());
-        text.codePoints().filter(c -> !isDirection(c)).forEach(c -> line.appendCodePoint(isControl(c) ? '?' : c));
+        for (int at = 0; at < text.length(); ) {
+            int c = text.codePointAt(at);
+            at += Character.charCount(c);
+            if (!isDirection(c)) {
+                line.appendCodePoint(isControl(c) ? '?' : c);
+            }
+        }
         return line.toString();
     }
 
@@ -22,12 +32,12 @@ public final class PlainText {
 
     /** Cleans a text that a person wrote. A tab becomes a space, and every kind of line break becomes a line feed. */
     public static String prose(String text) {
-        return lines(text.replaceAll("\\R", "\n").replace('\t', ' '));
+        return lines(LINE_BREAK.matcher(text).replaceAll("\n").replace('\t', ' '));
     }
 
     /** Puts a text that a person wrote on one line, with single spaces between its words. */
     public static String joined(String text) {
-        return line(text.replaceAll("[\\h\\v]+", " ")).strip();
+        return line(SPACES.matcher(text).replaceAll(" ")).strip();
     }
 
     private static boolean isControl(int c) {

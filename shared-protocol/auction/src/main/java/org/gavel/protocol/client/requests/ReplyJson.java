@@ -13,6 +13,11 @@ public final class ReplyJson {
 
     private ReplyJson() {}
 
+    /** Inspects the type in advance, which the first answer would otherwise wait for. */
+    public static void prepare(Class<?> type) {
+        GSON.getAdapter(type);
+    }
+
     public static <T> T read(String body, Class<T> type) {
         try {
             T value = GSON.fromJson(body, type);
