@@ -38,12 +38,10 @@ final class HeartbeatSender {
         otherMembers().forEach(to -> context.links().sendUnreliable(to, number, beat));
     }
 
-    /**
-     * Sends it reliably, because the followers can replace a paused auctioneer only when they all know of the pause.
-     */
+    /** The followers can replace a paused auctioneer only when they all know of the pause. */
     void announcePause() {
         Message beat = auctioneersHeartbeat();
-        otherMembers().forEach(to -> context.links().send(to, number, beat));
+        otherMembers().forEach(to -> context.links().sendThrice(to, number, beat));
     }
 
     private Message auctioneersHeartbeat() {

@@ -30,7 +30,14 @@ public interface Links {
     /** Sends at once, without number or repair, ahead of queued data: heartbeats, probes, answers to broadcasts. */
     void sendUnreliable(NodeRef to, long group, Message message);
 
-    /** The same where only an address is known; {@code receiver} may be {@link PeerId#UNKNOWN}. */
+    /** Sends three copies at once. This is for news that must not get lost, and that would mislead if it came late. */
+    default void sendThrice(NodeRef to, long group, Message message) {
+        for (int i = 0; i < 3; i++) {
+            sendUnreliable(to, group, message);
+        }
+    }
+
+    /** Sends unreliably where only an address is known; {@code receiver} may be {@link PeerId#UNKNOWN}. */
     void sendUnreliable(Address to, PeerId receiver, long group, Message message);
 
     /** Broadcasts on the discovery port (and to every configured peer address). */

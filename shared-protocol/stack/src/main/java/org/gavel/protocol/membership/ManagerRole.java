@@ -140,7 +140,7 @@ public final class ManagerRole {
         if (serving && ring.view() != null && ring.group().isPausedLeader()) {
             Message beat = heartbeat();
             otherMembers().filter(node -> !context.health().isDead(node)).forEach(node -> ring.links()
-                    .send(node, Links.RING_GROUP, beat));
+                    .sendThrice(node, Links.RING_GROUP, beat));
         }
     }
 

@@ -32,9 +32,6 @@ import org.gavel.protocol.wire.Message;
  * <p>It knows nothing of what the state machine does. {@code RingMember} is the simplest program on top of it.
  */
 public final class RingNode<S extends RingMachine> {
-    /** Nobody acknowledges a {@code Goodbye}, so it is sent this many times. */
-    private static final int GOODBYES = 3;
-
     private final RingControl control;
     private final LinkLayer links;
     private final FailureDetector detector;
@@ -111,10 +108,10 @@ public final class RingNode<S extends RingMachine> {
         context.host().atFlush(() -> {
             participant.application().onShutdown();
             Message goodbye = new Message.Goodbye(context.self().peer());
-            for (int i = 0; i < GOODBYES && participant.view() != null; i++) {
+            if (participant.view() != null) {
                 participant.view().nodes().stream()
                         .filter(node -> !context.isSelf(node))
-                        .forEach(node -> links.sendUnreliable(node, Links.NODE_GROUP, goodbye));
+                        .forEach(node -> links.sendThrice(node, Links.NODE_GROUP, goodbye));
             }
             links.stopSending();
         });
