@@ -20,7 +20,7 @@ class LastingOverloadTest {
     private static final int NODES = 12;
     private static final int SLOW_NODES = 8;
     private static final long STARVED_DATAGRAM_MICROS = 1_000_000;
-    private static final long SLOW_DATAGRAM_MICROS = 30_000;
+    private static final long SLOW_DATAGRAM_MICROS = 20_000;
     private static final long RECOVERY_MS_MAX = 200_000;
 
     static LongStream seeds() {

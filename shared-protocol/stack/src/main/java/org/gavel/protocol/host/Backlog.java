@@ -9,8 +9,8 @@ package org.gavel.protocol.host;
  */
 public final class Backlog {
     /**
-     * With half of this time, slow nodes that would have recovered lose too many answers. With twice this time, some
-     * overloads last (measurements.md).
+     * With a shorter time, slow nodes that would have recovered lose too many answers. With a longer one, more
+     * overloads last.
      */
     public static final long READING_NS_MAX = 4_000_000_000L;
 
