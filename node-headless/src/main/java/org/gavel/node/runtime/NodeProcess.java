@@ -163,7 +163,7 @@ public final class NodeProcess {
             output.onReady(identity.uid(), host.address());
             host.execute(() -> watchSending(host, false));
             if (warmsUpFirst) {
-                warmUp(WarmUp::playNow);
+                warmUp(output.isSupervised() ? WarmUp::playAfterOtherStarts : WarmUp::playNow);
             }
             if (config.reporting().status()) {
                 reportStart(settings.name(), host.address(), metrics, resumes);

@@ -30,6 +30,8 @@ public final class WarmUp {
     private static final long AUCTION_MS = 600_000;
     private static final long INCREMENT_CENTS = 10_000;
     private static final long IDLE_CPU_MS_PER_SECOND = 30;
+    /** Three further nodes need about this long to start on two cores, if they have no class archive. */
+    private static final long OTHER_STARTS_MS = 3_000;
     /** After each step, the thread sleeps for this multiple of the time that the step took. */
     private static final int SLEEP_FACTOR = 1;
 
@@ -51,6 +53,12 @@ public final class WarmUp {
     /** Runs the whole simulation on the caller's thread, once the process is idle. */
     public static void playWhenIdle() {
         awaitIdle(WarmUp::processCpuMs, () -> LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(1)));
+        playNow();
+    }
+
+    /** Runs the whole simulation on the caller's thread, once the machine's other nodes have had time to start. */
+    public static void playAfterOtherStarts() {
+        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(OTHER_STARTS_MS));
         playNow();
     }
 
