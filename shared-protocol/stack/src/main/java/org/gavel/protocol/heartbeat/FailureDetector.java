@@ -552,7 +552,9 @@ public final class FailureDetector {
                     .toList();
             listener.announce(new Message.Verdict(peer.node, death.cause(), crashed, agreeing));
         }
-        suspicion.hurry();
+        if (crashed || !witnesses(peer).isEmpty()) {
+            suspicion.hurry(); // After a long silence, short rounds serve only to ask witnesses for an eviction.
+        }
         later(peer, Waits.ROUND_MS_MIN, lateMs -> beginRound(peer));
         listener.onDead(death);
         if (!crashed) {

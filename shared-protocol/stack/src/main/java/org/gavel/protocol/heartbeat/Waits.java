@@ -24,6 +24,9 @@ public record Waits(HeartbeatSettings settings, int members, long roundTripMs, l
     /** No member's message is taken to cost more than this. */
     private static final long STEP_MS_MAX = 100;
 
+    /** Even an auctioneer has a queue, because three followers and the manager write to it. */
+    private static final int SENDERS_MIN = 4;
+
     private static final long HOP_MS = 50;
     private static final long NOTICE_ROUND_MS = 500;
     private static final long NOTICE_TURN_MS = 20;
@@ -92,7 +95,8 @@ public record Waits(HeartbeatSettings settings, int members, long roundTripMs, l
     long patienceMs(long peerLatenessMs, boolean isReplaceable, long linkRoundTripMs) {
         long ownStallMs = STALL_MARGIN * latenessMs;
         long creditedMs = isReplaceable ? Math.min(peerLatenessMs, ownStallMs) : peerLatenessMs;
-        long shortestMs = basePatienceMs() + Math.max(Math.min(basePatienceMs(), ownStallMs), 2 * queueMs());
+        long queueMs = Math.max(queueMs(), SENDERS_MIN * Math.min(busyMs, STEP_MS_MAX));
+        long shortestMs = basePatienceMs() + Math.min(basePatienceMs(), ownStallMs) + 2 * queueMs;
         return Math.max(shortestMs, STALL_MARGIN * creditedMs) + 2 * linkRoundTripMs;
     }
 

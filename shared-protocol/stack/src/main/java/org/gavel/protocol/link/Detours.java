@@ -216,7 +216,7 @@ final class Detours {
         checked.add(null);
         checked.add(path.lastRelay);
         if (path.relay == null || path.missed > 0) {
-            List<Address> chosen = isClient() ? usable(peer).toList() : candidates(peer, path);
+            List<Address> chosen = isUrgent(path) ? usable(peer).toList() : candidates(peer, path);
             checked.addAll(chosen);
             if (WIDE_ROUNDS.contains(path.missed)) {
                 usable(peer)
@@ -237,13 +237,16 @@ final class Detours {
     /** A search that finds nothing slows down, because the peer is probably dead and each check burdens a relay. */
     private long searchPauseMs(Path path) {
         int rounds = path.lastRelay == null ? path.missed : path.missed - MISSED_MAX;
-        long pauseMs = isClient() ? (1 + rounds / MISSED_MAX) * SEARCH_MS / 2 : Math.max(1, rounds) * SEARCH_MS;
+        long pauseMs = isUrgent(path) ? (1 + rounds / MISSED_MAX) * SEARCH_MS / 2 : Math.max(1, rounds) * SEARCH_MS;
         return Math.min(SEARCH_MS_MAX, pauseMs);
     }
 
-    /** A client has few relays, and a person is waiting for it. Many members may be searching at once. */
-    private boolean isClient() {
-        return !isRelay(host.address());
+    /**
+     * A client has few relays, and a person is waiting for it, whereas many members may be searching at once. A peer
+     * that has lately answered so late is probably overloaded, and each relay would bring it another check.
+     */
+    private boolean isUrgent(Path path) {
+        return !isRelay(host.address()) && path.lateness.at(host.nowMs()) < UNANSWERED_MS;
     }
 
     /**

@@ -19,6 +19,7 @@ import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Acceptor;
+import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -350,13 +351,26 @@ public final class ManagerRole {
                 .next(ring.group().epoch(), context.self().uid());
     }
 
-    /** A verdict that this node has reached alone evicts nobody (protocol.md section 5, rule 9). */
     private boolean isEvicted(Member member) {
         NodeRef node = member.node();
         return rejoining.contains(member)
                 || isDueForEviction(node)
-                        && (context.health().hasCrashed(node)
-                                || ring.group().isQuorumWith(context.health().witnesses(node)));
+                        && (context.health().hasCrashed(node) || isWitnessed(node) && !expectsMoreEvictions());
+    }
+
+    /** A verdict that this node has reached alone evicts nobody (protocol.md section 5, rule 9). */
+    private boolean isWitnessed(NodeRef dead) {
+        return ring.group().isQuorumWith(context.health().witnesses(dead));
+    }
+
+    /** Members that leave together miss their heartbeats one after another, but should share one view change. */
+    private boolean expectsMoreEvictions() {
+        long sinceMs = context.host().nowMs() - 2 * context.settings().heartbeatMs();
+        return context.health().suspects().containsValue(FailureCause.HEARTBEATS_MISSED)
+                || ring.view().nodes().stream()
+                        .flatMap(node -> context.health().death(node.peer()).stream())
+                        .filter(death -> death.cause() == FailureCause.HEARTBEATS_MISSED)
+                        .anyMatch(death -> death.suspectedMs() > sinceMs && !isWitnessed(death.node()));
     }
 
     private boolean isDueForEviction(NodeRef node) {
