@@ -326,8 +326,7 @@ public final class NodeProcess {
         try {
             host.execute(() -> {
                 node.announceShutdown();
-                // The timer runs in a later event-loop iteration, when the shutdown notice has been sent.
-                host.schedule(0, sent::countDown);
+                host.afterFlush(sent::countDown);
             });
             sent.await(SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {

@@ -270,6 +270,13 @@ public final class ServerNode {
 
     private final class AuctionsListener implements Auctions.Listener {
         @Override
+        public void writeRingsLog() {
+            if (participant.ring() != null) {
+                participant.ring().group().flush();
+            }
+        }
+
+        @Override
         public NodeRef inm() {
             return participant.leader();
         }

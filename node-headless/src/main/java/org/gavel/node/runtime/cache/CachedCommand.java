@@ -178,8 +178,20 @@ public final class CachedCommand {
         @Override
         public synchronized void run() {
             if (second != null) {
+                letNoticeCtrlC();
                 second.destroy();
                 await(second);
+            }
+        }
+
+        /** On Windows, Ctrl-C reaches both processes, and destroying the second would cut off its last notice. */
+        private void letNoticeCtrlC() {
+            try {
+                if (!second.supportsNormalTermination()) {
+                    second.waitFor(1, TimeUnit.SECONDS);
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
             }
         }
     }

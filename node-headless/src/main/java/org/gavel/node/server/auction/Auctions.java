@@ -48,6 +48,9 @@ public final class Auctions {
         /** Null while this node is no member of a ring: what it reads on its way up the log is long past. */
         RingState ringState();
 
+        /** Passes the entries of the ring's log to the store, so that they reach the disk before any later write. */
+        void writeRingsLog();
+
         /** Returns the ring's state as of the last moment at which this node was a member, or null if it never was. */
         RingState lastKnownRingState();
 
@@ -309,6 +312,7 @@ public final class Auctions {
         group.close();
         remembered.leave(group.number(), group.logId());
         if (group.group().lastIndex() == 0 || isResultKept(group)) {
+            listener.writeRingsLog(); // The result may have arrived in this iteration, with a view that makes this node leave the ring.
             context.host().store().drop(group.number(), () -> { }); // no group has its number again, so nothing else would ever take its place
         } else {
             context.host().store().setAside(group.number(), group.number(), () -> { });

@@ -290,6 +290,9 @@ public final class AuctionManager implements ManagerDuties {
         }
         if (need.epoch() < auction.group().epoch() || !reports.isAuctioneer(from, auction)) {
             strays.drop(from, auction.assignment().group(), need, "the sender is not the auctioneer");
+        } else if (!ring.isMember(from.peer()) || ring.isDead(from.uid())) {
+            // It may be deaf, and would then never use or release the nodes that are reserved for it.
+            strays.drop(from, auction.assignment().group(), need, "the sender is presumed dead");
         } else {
             staffing.onNeedMember(from, auction, need);
         }

@@ -107,6 +107,26 @@ class LastingFaultTest {
         }
     }
 
+    /** Its requests for new followers still arrive, but it would never use the nodes that are reserved for it. */
+    @Test
+    void shouldReserveNoNodesForADeafAuctioneerThatHasLostItsFollowers() {
+        World world = new World(SEED, WorldSettings.DEFAULTS.withLasting(true)).startNodes(9);
+        assertThat(world.runUntil(world::isSettled, Computers.PATIENCE_MS)).isTrue();
+        SimulatedClient seller = world.newClient("sela");
+        seller.start("lamp", Computers.AUCTION_MS);
+        world.run(5_000);
+        SimulatedHost deaf = world.active("lamp-1").host();
+        world.followers("lamp-1").forEach(SimulatedNode::powerOff);
+        world.network().cutWhen((from, to) -> to == deaf);
+        world.run(OBSERVED_MS);
+
+        CompletableFuture<?> start =
+                seller.start(world.settings().items().get(1).id(), Computers.AUCTION_MS);
+
+        assertThat(world.runUntil(start::isDone, Computers.PATIENCE_MS)).isTrue();
+        assertThat(start).isCompleted();
+    }
+
     /** A search keeps its request ID, which selects one of three pages of members. Each page must name the relay. */
     @Test
     void shouldNameANodeOfEveryMachineInEveryLookupReply() {

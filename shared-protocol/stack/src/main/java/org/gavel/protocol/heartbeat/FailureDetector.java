@@ -425,11 +425,15 @@ public final class FailureDetector {
     /** A process sends nothing after its {@code Goodbye}, so there is nothing to wait for. */
     private void onGoodbye(PeerId from, Message.Goodbye goodbye) {
         NodeRef leaver = table.member(from);
-        if (leaver != null && from.equals(goodbye.leaver()) && !table.isDead(leaver)) {
-            Peer peer = table.findOrAdd(leaver);
+        if (leaver == null || !from.equals(goodbye.leaver())) {
+            return;
+        }
+        Health health = leaver.process().isLasting() ? Health.PRESUMED_DEAD : Health.CONFIRMED_DEAD;
+        Peer peer = table.findOrAdd(leaver);
+        if (peer.health.compareTo(health) < 0) {
             open(peer, FailureCause.SHUTDOWN, Evidence.CRASH, Source.THIS_NODE);
             links.onCrashed(leaver);
-            declare(peer, leaver.process().isLasting() ? Health.PRESUMED_DEAD : Health.CONFIRMED_DEAD, true, "");
+            declare(peer, health, true, "");
         }
     }
 

@@ -14,8 +14,8 @@ import org.gavel.protocol.wire.Message.Fitness.Step;
  * loses half of its datagrams passes about one check in 5,000, whereas at a loss of 20 %, 98 in 100 pass.
  */
 public final class FitnessCheck {
-    private static final int PINGS_PER_HEARTBEAT = 16;
-    private static final int WINDOW = PINGS_PER_HEARTBEAT * HeartbeatSettings.MISSED_MAX;
+    private static final int PINGS_PER_HEARTBEAT = 24;
+    private static final int WINDOW = 2 * PINGS_PER_HEARTBEAT;
 
     private final Host host;
     private final Links links;
@@ -45,7 +45,7 @@ public final class FitnessCheck {
     public void ask(NodeRef node, Runnable action) {
         asked = node.peer();
         onFit = action;
-        send(node, Step.QUESTION);
+        links.sendThrice(node, Links.NODE_GROUP, new Message.Fitness(Step.QUESTION));
     }
 
     void onMessage(NodeRef member, Step step) {
@@ -55,6 +55,7 @@ public final class FitnessCheck {
             case PONG -> answered |= links.isDirect(member) ? answered + 1 : 0;
             case FIT -> {
                 if (member.peer().equals(asked)) {
+                    asked = PeerId.UNKNOWN;
                     onFit.run();
                 }
             }

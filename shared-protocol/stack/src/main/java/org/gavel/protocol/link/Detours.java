@@ -177,10 +177,13 @@ final class Detours {
         }
     }
 
-    /** The peer's check has passed through this relay in both directions, so the answers take it too. */
+    /**
+     * The peer's check has passed through this relay in both directions, so the answers take it too. If the direct path
+     * has answered the last check, the peer has yet to notice that, and the two would hand the detour back and forth.
+     */
     void onRelayedMessage(Address peer, Address relay) {
         Path path = paths.computeIfAbsent(peer, address -> new Path());
-        if (path.relay == null) {
+        if (path.relay == null && (path.missed > 0 || path.lastRelay == null)) {
             path.relay = relay;
             path.lastRelay = relay;
             path.missed = 0;

@@ -40,6 +40,7 @@ final class RingWatch {
     private long announcedIndex;
 
     private boolean isLogStalled;
+    private long lastBeatMs;
     /** A process that has not seen a manager yet must find out who is running at all. */
     private int beatsWithoutManager = BEATS_OF_AN_ELECTION;
 
@@ -76,6 +77,9 @@ final class RingWatch {
      * one of them soon finds the port of a manager that has crashed.
      */
     void onManagersHeartbeat(NodeRef manager) {
+        if (context.host().nowMs() - lastBeatMs > context.settings().heartbeatMs()) {
+            beatToManager(); // Otherwise a late timer would be put off again and again.
+        }
         List<NodeRef> ring = Turns.from(manager, ringNodes());
         long place = ring.stream().takeWhile(node -> !context.isSelf(node)).count();
         long slotMs = context.settings().heartbeatMs() / Math.max(1, ring.size() - 1);
@@ -89,6 +93,7 @@ final class RingWatch {
                 && !context.isSelf(manager)
                 && !context.policy().monitorsAllMembers()) {
             sendHeartbeat(manager);
+            lastBeatMs = context.host().nowMs();
             timers.set(Timer.HEARTBEAT_TO_MANAGER, context.settings().heartbeatMs());
         }
     }

@@ -60,6 +60,11 @@ public final class ReplicatedGroup implements EntrySource {
         replica.resume();
     }
 
+    /** Passes the new entries to the store now, and not at the end of this iteration. */
+    public void flush() {
+        replica.flush();
+    }
+
     /**
      * Runs the action once a later process would resume with all that is applied now, unless the group is closed first.
      */

@@ -159,4 +159,26 @@ class DetoursTest {
 
         assertThat(receiver.got).isEmpty();
     }
+
+    @Test
+    void shouldReturnToTheDirectPathWhileBothSidesSendInTurns() {
+        sender.send(receiver, Party.number(1));
+        network.run(3_000);
+        network.heal();
+        exchangeHeartbeats();
+        long relayed = relay.host.datagramsSent() + spare.host.datagramsSent();
+
+        exchangeHeartbeats();
+
+        assertThat(relay.host.datagramsSent() + spare.host.datagramsSent()).isEqualTo(relayed);
+    }
+
+    private void exchangeHeartbeats() {
+        for (int turn = 0; turn < 6; turn++) {
+            Party from = turn % 2 == 0 ? sender : receiver;
+            Party to = turn % 2 == 0 ? receiver : sender;
+            from.host.execute(() -> from.links.sendUnreliable(to.ref, Links.NODE_GROUP, Party.number(0)));
+            network.run(1_000);
+        }
+    }
 }
