@@ -76,7 +76,7 @@ public final class GavelNode {
         }
         if (length.isMomentary() || !ProgramInMemory.run(GavelNode.class, args, () -> neededEntries(args))) {
             if (length.isClient()) {
-                new HeadStart().start();
+                new HeadStart(Subcommand.named(meant(args)) == Subcommand.BID).start();
             }
             StandardStream.install();
             CommandContext context = Surroundings.ofProcess();

@@ -2,12 +2,14 @@ package org.gavel.node.cli.command;
 
 import java.security.SecureRandom;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import org.gavel.node.text.SavedText;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.requests.ReplyJson;
 import org.gavel.protocol.host.udp.SocketPolicy;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.wire.MessageCodec;
 
 /**
@@ -15,8 +17,12 @@ import org.gavel.protocol.wire.MessageCodec;
  * first uses takes Java 10 to 30 ms, and none depends on the options.
  */
 public final class HeadStart extends Thread {
-    public HeadStart() {
+    /** A bid needs neither the status nor the generated {@code equals} of a record. */
+    private final boolean isBid;
+
+    public HeadStart(boolean isBid) {
         super("head-start");
+        this.isBid = isBid;
         setDaemon(true);
     }
 
@@ -28,9 +34,12 @@ public final class HeadStart extends Thread {
             SocketPolicy.ofThisMachine();
             AuctionMessage.Lookup lookup = new AuctionMessage.Lookup(1, null, null);
             new MessageCodec().encode(Links.NODE_GROUP, lookup);
-            lookup.equals(new AuctionMessage.Lookup(2, null, null));
             String.format(Locale.ROOT, "%02d", 1);
-            ReplyJson.prepare(ClusterStatus.class);
+            CompletableFuture.completedFuture(lookup).join();
+            if (!isBid) {
+                DirectoryPage.Position.START.equals(new DirectoryPage.Position(1, 1, 1));
+                ReplyJson.prepare(ClusterStatus.class);
+            }
         } catch (RuntimeException | LinkageError e) {
             // The command meets the same failure, and reports it.
         }

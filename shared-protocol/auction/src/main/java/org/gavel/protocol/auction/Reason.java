@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongFunction;
 import org.gavel.protocol.auction.codec.FlatJsonWriter;
 import org.gavel.protocol.money.Money;
@@ -104,6 +105,20 @@ public record Reason(String code, List<String> arguments, String text) {
                 code.isEmpty() ? null : code,
                 ARGUMENTS_FIELD,
                 arguments.isEmpty() ? null : Json.array(arguments, argument -> argument));
+    }
+
+    /** Is written out for the same reason as {@link CommandId#equals}. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Reason that
+                && Objects.equals(code, that.code)
+                && arguments.equals(that.arguments)
+                && Objects.equals(text, that.text);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * (31 * Objects.hashCode(code) + arguments.hashCode()) + Objects.hashCode(text);
     }
 
     void writeTo(FlatJsonWriter json) {

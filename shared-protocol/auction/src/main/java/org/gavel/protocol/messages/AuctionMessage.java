@@ -1,6 +1,7 @@
 package org.gavel.protocol.messages;
 
 import java.util.List;
+import java.util.Objects;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
@@ -21,6 +22,16 @@ public sealed interface AuctionMessage extends Message.OfApplication {
      * asks, where a member that was asked as a seed passes it on to its INM; null in the question itself.
      */
     record Lookup(long requestId, @OrNull String auctionId, @OrNull NodeRef client) implements AuctionMessage {
+        /** Is written out because a new client often repeats its first lookup, and the first use of a record's own takes 20 ms. */
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Lookup that && requestId == that.requestId && Objects.equals(auctionId, that.auctionId) && Objects.equals(client, that.client);
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * (31 * Long.hashCode(requestId) + Objects.hashCode(auctionId)) + Objects.hashCode(client);
+        }
     }
 
     /**
