@@ -219,8 +219,10 @@ public final class FailureDetector {
     }
 
     private void open(Peer peer, FailureCause cause, Evidence evidence, Source source) {
-        Poll poll = new Poll(witness ->
-                links.sendUnreliable(witness, Links.NODE_GROUP, new Message.Overdue(peer.nonce, peer.node, cause)));
+        Poll poll = new Poll(
+                witness -> links.sendUnreliable(
+                        witness, Links.NODE_GROUP, new Message.Overdue(peer.nonce, peer.node, cause)),
+                1);
         peer.suspicion = new Suspicion(
                 cause, evidence, source, poll, base, peer.monitored ? peer.lastHeardMs : host.nowMs(), host.nowMs());
         peer.health = Health.OVERDUE;

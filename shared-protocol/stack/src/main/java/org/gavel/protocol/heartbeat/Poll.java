@@ -15,16 +15,19 @@ import org.gavel.protocol.identity.PeerId;
  * both use it (protocol.md section 5, rules 4 and 8).
  */
 public final class Poll {
-    /** A round asks this many members at once, and one more for each that agrees. That bounds a futile poll. */
+    /** A round asks this many members at once, and more only as they agree. That bounds a futile poll. */
     static final int WINDOW = 16;
 
     private final Consumer<NodeRef> ask;
+    private final int askedPerAgreement;
     private final Set<PeerId> agreeing = new LinkedHashSet<>();
     private final List<NodeRef> unasked = new ArrayList<>();
     private int rounds;
 
-    public Poll(Consumer<NodeRef> ask) {
+    /** Creates a poll that asks this many further members for each one that agrees. */
+    public Poll(Consumer<NodeRef> ask, int askedPerAgreement) {
         this.ask = ask;
+        this.askedPerAgreement = askedPerAgreement;
     }
 
     /** Asks those that have not agreed yet. Each round begins with other members. */
@@ -40,7 +43,7 @@ public final class Poll {
         if (!agrees) {
             agreeing.remove(member);
         } else if (agreeing.add(member)) {
-            askNext(1);
+            askNext(askedPerAgreement);
         }
     }
 

@@ -216,7 +216,7 @@ public record Waits(HeartbeatSettings settings, int members, long roundTripMs, l
         return baseTakeOverMs() + graceMs() + 3 * queueMs();
     }
 
-    /** Returns how long a half-connected nominee lets the others try, which is enough for two more to fail. */
+    /** Returns how long a half-connected node lets the others try, which is enough for two more to fail. */
     public long standBackMs() {
         return 3 * (lapMs() + takeOverMs());
     }

@@ -335,7 +335,7 @@ public abstract class LeaderElection {
     public final void onTakeOverFailed() {
         if (isNominated) {
             isNominated = false;
-            standsBackUntilMs = context.host().nowMs() + waits().standBackMs();
+            standBack();
         }
         lcr.onNoQuorum();
         onOwnEpochEnded();
@@ -416,12 +416,19 @@ public abstract class LeaderElection {
      * around the few members that it reaches, and be nominated in vain again and again.
      */
     private boolean reachesQuorum() {
-        return !group.isPausedLeader() && isQuorum(voter -> !health.isDead(voter)) && !standsBack();
+        return !group.isPausedLeader() && isQuorum(voter -> !health.isDead(voter));
     }
 
-    /** A half-connected nominee that has failed lets the others try, because it would win every election. */
+    /**
+     * A half-connected node that has failed to take over, or to pass a token on, lets the others try. It would win
+     * every election, or lose the winner's token in each.
+     */
     private boolean standsBack() {
         return context.host().nowMs() < standsBackUntilMs && !isQuorum(context.links()::isDirect);
+    }
+
+    private void standBack() {
+        standsBackUntilMs = context.host().nowMs() + waits().standBackMs();
     }
 
     /**
@@ -455,7 +462,8 @@ public abstract class LeaderElection {
             preVote.onQuestion(sender, question);
         } else if (message instanceof Message.PreVoteReply reply) {
             preVote.onReply(sender, reply);
-        } else if (reachesQuorum() && !isBeingReplaced(message)) {
+        } else if (reachesQuorum()
+                && (message instanceof Message.TokenAck || !standsBack() && !isBeingReplaced(message))) {
             if (message instanceof Message.Token token) {
                 onViewSeen(sender, token.view());
                 installRing();
@@ -536,6 +544,9 @@ public abstract class LeaderElection {
         /** A new leader gets its own announcement back behind everybody's promises. */
         @Override
         public void onSkipped(NodeRef successor) {
+            if (successor.uid().equals(status().best())) {
+                standBack();
+            }
             if (!isLedBy(successor) || !isSettlingIn(successor.uid())) {
                 context.detector().hint(successor.peer(), FailureCause.TOKEN_UNACKNOWLEDGED);
             }

@@ -40,6 +40,9 @@ final class PreVote {
     /** The candidates of the first turn ask this many questions in all, which lets all of nine members ask at once. */
     private static final int QUESTIONS_IN_FIRST_TURN = 64;
 
+    /** A candidate of a hundred members then has its quorum after two round trips. */
+    private static final int ASKED_PER_AGREEMENT = 4;
+
     private final NodeContext context;
     private final ReplicatedGroup group;
     private final LeaderElection election;
@@ -83,7 +86,7 @@ final class PreVote {
     void request(Runnable action) {
         waiting = action;
         if (poll == null) {
-            poll = new Poll(this::ask);
+            poll = new Poll(this::ask, ASKED_PER_AGREEMENT);
             nonce = context.randomId();
             wasCutOff = false;
             answered.clear();

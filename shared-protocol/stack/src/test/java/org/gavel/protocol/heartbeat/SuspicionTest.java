@@ -15,7 +15,7 @@ class SuspicionTest {
     @ParameterizedTest
     @CsvSource({"500, 2000", "4000, 8000"})
     void shouldNotAddUpAgreementsOfDifferentTimes(long patienceMs, long lifetimeMs) {
-        Poll poll = new Poll(witness -> {});
+        Poll poll = new Poll(witness -> {}, 1);
         Suspicion suspicion = new Suspicion(
                 FailureCause.UNACKNOWLEDGED, Evidence.OVERDUE, Source.THIS_NODE, poll, Waits.unmeasured(0), 0, 0);
         poll.onAnswer(new PeerId(new Uid(2), 1), true);
