@@ -167,10 +167,15 @@ class GroupStrengthTest {
         cluster.start(6).settle();
         String lamp = cluster.startAuction(cluster.bidder("sela"), "lamp", 600_000).auctionId();
         Running active = cluster.active(lamp);
-        NodeRef follower = cluster.followers(lamp).get(0).node.self();
+        Running ahead = cluster.followers(lamp).get(0);
+        NodeRef follower = ahead.node.self();
+        NodeRef leader = active.node.self();
+        long logId = cluster.group(active, lamp).group().logId();
+        ahead.host.execute(() -> cluster.group(ahead, lamp).group().onMessage(leader.peer(), leader, new Message.Prepare(50, logId, 0, 0, 0)));
         active.host.execute(() -> cluster.group(active, lamp).group().onMessage(follower.peer(), follower, new Message.Fenced(1, 50)));
 
-        cluster.await("an active in a later epoch", () -> cluster.active(lamp) != null && cluster.group(cluster.active(lamp), lamp).group().epoch() > 1, 20_000);
+        // The other two followers may first elect a leader of epoch 2, which that promise then ends.
+        cluster.run(5_000);
         assertThat(cluster.group(cluster.active(lamp), lamp).group().epoch()).isGreaterThan(50);
     }
 

@@ -221,7 +221,7 @@ final class Projection {
         }
         if (health.isLiving() && !isBeforeTokens() && isCutOff(node)) {
             health = NodeHealth.SUSPECTED;
-        } else if (health.isLiving() && !isBeforeTokens()) {
+        } else if (health.isLiving() && !isBeforeTokens() && !leadsMeanwhile(node)) {
             Role deposed = script.isOfRing() ? roleBefore(node) : Role.FORMER;
             return node.with(node.role() == leaderRole() ? deposed : node.role(), node.auctionId(), health, false);
         }
@@ -232,6 +232,14 @@ final class Projection {
     /** A leader beyond a partition does not know that it is being replaced. */
     private boolean isCutOff(NodeView node) {
         return script.cause() == Cause.SILENT && node.role() == leaderRole();
+    }
+
+    /** A leader stays out of an election that others have begun, and keeps its role until the winner takes it. */
+    private boolean leadsMeanwhile(NodeView node) {
+        return script.cause() != Cause.YIELDED
+                && script.cause() != Cause.ENDED
+                && !isDecided()
+                && node.role() == leaderRole();
     }
 
     private Role leaderRole() {

@@ -112,10 +112,12 @@ record Detection(int missed, boolean silent, List<Witness> accusers) {
                 reportedMs = Math.max(reportedMs, report.ageMs());
             }
             // A watcher that has only begun to monitor a suspect reports that time, as if it had heard it then.
-            if (witnesses.isEmpty()
-                    && report.ageMs() + report.watcher().seenMsAgo() < node.seenMsAgo() - periodMs * 9 / 10
-                    && report.ageMs() < periodMs + GRACE_MS) {
-                unheardMs = 0;
+            if (witnesses.isEmpty()) {
+                long heardAgoMs = report.ageMs() + report.watcher().seenMsAgo();
+                boolean stillHears =
+                        heardAgoMs < node.seenMsAgo() - periodMs * 9 / 10 && report.ageMs() < periodMs + GRACE_MS;
+                // A node sends to the manager and to the app at different points of the period.
+                unheardMs = stillHears ? 0 : Math.min(unheardMs, heardAgoMs);
             }
         }
         return (int) Math.max(0, (Math.max(reportedMs, unheardMs) - GRACE_MS) / periodMs);

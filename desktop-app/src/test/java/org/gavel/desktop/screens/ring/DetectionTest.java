@@ -73,7 +73,10 @@ class DetectionTest {
         run(16_000);
         // Each of the two rounds has a direct and a relayed probe.
         String manager = world.manager().name();
-        assertThat(frames.stream().map(frame -> frame.stage(silent.uid())).distinct())
+        assertThat(frames.stream()
+                        .map(frame -> frame.stage(silent.uid()))
+                        .distinct()
+                        .toList())
                 .startsWith(
                         "0 missed",
                         "1 missed",

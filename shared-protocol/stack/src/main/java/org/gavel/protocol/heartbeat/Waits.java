@@ -24,7 +24,7 @@ public record Waits(HeartbeatSettings settings, int members, long roundTripMs, l
     /** No member's message is taken to cost more than this. */
     private static final long STEP_MS_MAX = 100;
 
-    /** Even an auctioneer has a queue, because three followers and the manager write to it. */
+    /** Even the leader of a small group has a queue, because three followers and the manager write to it. */
     private static final int SENDERS_MIN = 4;
 
     private static final long HOP_MS = 50;

@@ -6,7 +6,8 @@
  * <p>{@code Prober} probes a suspect, directly and through other members, and {@code ProbeResponder} answers and relays
  * probes. {@code Poll} asks the witnesses, and {@code SuspicionFacts} decides the verdict. {@code Patience} measures
  * delays, from which {@code Waits} derives all waits of a group. Only an answer clears a suspicion. Any other message
- * shows merely that the peer can send. {@code TwinCheck} tells a restart from a duplicate node ID.
+ * shows merely that the peer can send. {@code TwinCheck} tells a restart from a duplicate node ID, and
+ * {@code FitnessCheck} whether a node is fit to take over from the manager.
  *
  * <p>The callers send the heartbeats and the failure notices. The design follows SWIM (Das, Gupta and Motivala 2002)
  * and Lifeguard (Dadgar, Phillips and Currey 2018).
