@@ -67,6 +67,7 @@ final class Detours {
 
         private long unansweredSinceMs = NEVER;
         private long askedMs = NEVER;
+        private long answeredDirectlyMs = NEVER;
         private long lastRoundMs = NEVER;
         private long nextRoundMs = NEVER;
         /** The rounds since the last answer to a check. */
@@ -149,12 +150,14 @@ final class Detours {
         }
     }
 
-    /** Puts the search off, because relayed probes have just found that the peer has crashed. */
+    /**
+     * Gives the detour up and puts the search off, because relayed probes have just found that the peer has crashed.
+     */
     void onCrashed(Address peer) {
         Path path = paths.computeIfAbsent(peer, address -> new Path());
-        if (path.relay == null) {
-            path.nextRoundMs = host.nowMs() + SEARCH_MS_MAX;
-        }
+        path.relay = null;
+        path.lastRelay = null;
+        path.nextRoundMs = host.nowMs() + SEARCH_MS_MAX;
     }
 
     void onAnswer(Address peer) {
@@ -169,6 +172,7 @@ final class Detours {
         }
         path.unansweredSinceMs = NEVER;
         if (path.relay == null) {
+            path.answeredDirectlyMs = nowMs;
             path.missed = Math.min(1, path.missed); // The peer is back, so a later search starts at full speed.
             path.nextRoundMs = Math.min(path.nextRoundMs, nowMs + SEARCH_MS);
         }
@@ -198,13 +202,18 @@ final class Detours {
      */
     void onCheckAnswered(Address peer, Address relay) {
         Path path = paths.get(peer);
-        if (path != null && (relay == null || path.missed > 0)) {
+        if (path != null && (relay == null || path.missed > 0 && !isMerelySlow(path))) {
             path.relay = relay;
             path.lastRelay = relay == null ? path.lastRelay : relay;
             path.missed = 0;
             path.nextRoundMs = host.nowMs() + ROUND_MS;
             onAnswer(peer);
         }
+    }
+
+    /** An overloaded peer's answers through the relays arrive behind its direct one, perhaps in the next round. */
+    private boolean isMerelySlow(Path path) {
+        return host.nowMs() - path.answeredDirectlyMs < path.patienceMs(host.nowMs());
     }
 
     /** Checks the direct path and the last relay. Other relays are checked only while that one does not answer. */

@@ -181,4 +181,18 @@ class DetoursTest {
             network.run(1_000);
         }
     }
+
+    @Test
+    void shouldSpareTheRelayOnceThePeerHasCrashed() {
+        sender.send(receiver, Party.number(1));
+        network.run(3_000);
+        receiver.host.crash();
+        long relayed = relay.host.datagramsSent() + spare.host.datagramsSent();
+
+        sender.host.execute(() -> sender.links.onCrashed(receiver.ref));
+        sender.send(receiver, Party.number(2));
+        network.run(3_000);
+
+        assertThat(relay.host.datagramsSent() + spare.host.datagramsSent()).isEqualTo(relayed);
+    }
 }
