@@ -79,7 +79,7 @@ public final class AuctionManager implements ManagerDuties {
         external = new ExternalCatalogue(context, ring, database);
         replacements = new ReplacementDesk(context, ring, idle, reports::newest);
         staffing = switch (context.policy()) {
-            case LAB -> new LabStaffing(context, settings, ring, this::isBusy, idle, replacements);
+            case LAB -> new LabStaffing(context, settings, ring, this::isBusy, idle, reports, replacements);
             case EVENT -> new EventStaffing(context, ring, reports, replacements);
         };
         starts = new StartAuctionService(

@@ -7,6 +7,7 @@ import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Placement;
 import org.gavel.node.server.context.NodeSettings;
 import org.gavel.node.server.state.RingState;
+import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.context.NodeContext;
@@ -42,6 +43,7 @@ final class LabStaffing implements RingStaffing {
     private final RingGroup<RingState> ring;
     private final BooleanSupplier isStarting;
     private final IdleNodes idle;
+    private final AuctioneerReports reports;
     private final ReplacementDesk replacements;
     private final Placement placement;
     private final Rebalancer rebalancer;
@@ -56,12 +58,14 @@ final class LabStaffing implements RingStaffing {
             RingGroup<RingState> ring,
             BooleanSupplier isStarting,
             IdleNodes idle,
+            AuctioneerReports reports,
             ReplacementDesk replacements) {
         this.context = context;
         this.settings = settings;
         this.ring = ring;
         this.isStarting = isStarting;
         this.idle = idle;
+        this.reports = reports;
         this.replacements = replacements;
         placement = new Placement(context::machineOf);
         rebalancer = new Rebalancer(context, ring, idle);
@@ -85,10 +89,20 @@ final class LabStaffing implements RingStaffing {
         }
     }
 
-    // ---------------------------------------------------------------- stepping down
-
     @Override
     public void beat(Runnable reviewView) {
+        if (!ring.isPaused()) {
+            ring.state().directory().auctionsRunning().stream()
+                    .filter(auction -> auction.stage() == AuctionStage.RUNNING)
+                    .filter(auction -> !reports.hasRecent(auction.auctionId()))
+                    .forEach(replacements::releaseReserved);
+        }
+        lookForBetterManager();
+    }
+
+    // ---------------------------------------------------------------- stepping down
+
+    private void lookForBetterManager() {
         boolean isBusy = !isIdle(context.self());
         NodeRef better = ring.view().nodes().stream()
                 .filter(node -> !context.isSelf(node) && isIdle(node) && !ring.isDead(node.uid()))

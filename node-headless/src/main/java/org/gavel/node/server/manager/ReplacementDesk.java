@@ -166,6 +166,14 @@ final class ReplacementDesk {
         }
     }
 
+    /** Frees the nodes that are reserved for an auction whose auctioneer no longer reports. A successor asks for nodes again. */
+    void releaseReserved(DirectoryEntry auction) {
+        List<NodeRef> kept = auction.group().members().stream().filter(m -> !auction.group().reserved().contains(m.uid())).toList();
+        if (kept.size() < auction.group().members().size() && !idle.isUnderWay(auction.auctionId())) {
+            propose(auction, kept, List.of());
+        }
+    }
+
     /** Invites the new members once the ring's log has recorded them. */
     void onMembers(DirectoryEntry auction) {
         idle.applied(auction.auctionId());

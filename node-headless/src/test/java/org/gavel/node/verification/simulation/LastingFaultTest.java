@@ -127,6 +127,36 @@ class LastingFaultTest {
         assertThat(start).isCompleted();
     }
 
+    @Test
+    void shouldFreeANodeThatWasReservedJustBeforeTheAuctionLostItsQuorum() {
+        World world = new World(SEED, WorldSettings.DEFAULTS.withLasting(true)).startNodes(9);
+        assertThat(world.runUntil(world::isSettled, Computers.PATIENCE_MS)).isTrue();
+        SimulatedClient seller = world.newClient("sela");
+        seller.start("lamp", Computers.AUCTION_MS);
+        world.run(5_000);
+        List<SimulatedNode> group = new ArrayList<>(world.followers("lamp-1"));
+        group.add(world.active("lamp-1"));
+        group.remove(0).kill();
+        assertThat(world.runUntil(() -> !reservedFor("lamp-1", world).isEmpty(), Computers.PATIENCE_MS))
+                .isTrue();
+
+        group.forEach(SimulatedNode::powerOff);
+        world.run(OBSERVED_MS);
+
+        assertThat(reservedFor("lamp-1", world)).isEmpty();
+    }
+
+    private static List<Uid> reservedFor(String auctionId, World world) {
+        return world.manager()
+                .inside()
+                .ringState()
+                .directory()
+                .auction(auctionId)
+                .orElseThrow()
+                .group()
+                .reserved();
+    }
+
     /** A search keeps its request ID, which selects one of three pages of members. Each page must name the relay. */
     @Test
     void shouldNameANodeOfEveryMachineInEveryLookupReply() {

@@ -40,7 +40,7 @@ final class LastingFaults {
         List<String> faulty = new ArrayList<>();
         for (String machine : inOrderOfFailure(core)) {
             core.remove(machine);
-            if (core.size() >= majority && tolerance.hasRingQuorum(nodesOn(core))) {
+            if (core.size() >= majority && tolerance.hasRingQuorum(nodesOn(core)) && outvotesJoiners(core)) {
                 faulty.add(machine);
             } else {
                 core.add(machine);
@@ -63,6 +63,15 @@ final class LastingFaults {
             fault.inject(world, machine, random.split());
         }
         return List.copyOf(core);
+    }
+
+    /** A faulty node that is just joining may still be admitted, and the core must be a quorum of that view too. */
+    private boolean outvotesJoiners(List<String> core) {
+        List<SimulatedNode> inside = nodesOn(core);
+        List<SimulatedNode> outside = new ArrayList<>(world.livingNodes());
+        outside.removeAll(inside);
+        return outside.stream().allMatch(node -> node.inside().isMember())
+                || inside.stream().filter(node -> node.inside().isMember()).count() > outside.size();
     }
 
     /** The voters that it still reaches must help to replace it. No relay bridges a partition between node IDs. */
