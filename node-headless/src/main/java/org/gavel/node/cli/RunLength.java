@@ -20,7 +20,7 @@ enum RunLength {
     SHORT,
     /** The run is the client's shell. */
     SHELL,
-    /** The run goes on until it is stopped, starts other processes, or computes for a long time. */
+    /** The run continues until it is stopped, starts other processes, or computes for a long time. */
     LONG;
 
     static RunLength of(String... words) {

@@ -35,7 +35,7 @@ public final class CachedCommand {
     private static final String CACHE = "commands";
     /** This property is set only in the second process. It holds the process ID of the first. */
     private static final String FIRST = "gavel.firstProcess";
-    /** A command whose first process was killed ends within this time, which grows as the command goes on. */
+    /** A command whose first process was killed ends within this time, which grows as the command runs. */
     private static final long WATCH_MS = 50;
     /** An idle shell checks its first process this often. */
     private static final long WATCH_MS_MAX = 500;

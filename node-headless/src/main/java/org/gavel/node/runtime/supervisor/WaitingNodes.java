@@ -8,8 +8,8 @@ import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 
 /**
- * Starts the processes of a machine's nodes together, and lets each go on when the supervisor asks for it. Java's start
- * is most of a node's, and has no effect outside the process, so only the rest must happen in order.
+ * Starts the processes of a machine's nodes together, and lets each continue when the supervisor asks for it. Java's
+ * start is most of a node's, and has no effect outside the process, so only the rest must happen in order.
  */
 public final class WaitingNodes implements NodeSupervisor.Starter, AutoCloseable {
     private final RepeatedCommand command;

@@ -92,7 +92,7 @@ public final class FileStore implements Store, AutoCloseable {
      * The thread that writes holds this. After a failure the writer thread keeps it, so that nothing more is written.
      */
     private final Semaphore turn = new Semaphore(1);
-    /** Whoever has the turn owns this map once the store is open. */
+    /** The writing thread owns this map once the store is open. */
     private final Map<Long, Journal> journals = new HashMap<>();
 
     private final WriteQueue<Write> writes = new WriteQueue<>();
@@ -110,7 +110,7 @@ public final class FileStore implements Store, AutoCloseable {
     private volatile DiskMeter meter = DiskMeter.NONE;
     /** See {@link JournalHeader#store}. */
     private long number = randomNumber();
-    /** Null if restored logs are not to be detected. Whoever has the turn owns this field and the following ones. */
+    /** Null if restored logs are not to be detected. The writing thread owns this field and the following ones. */
     private final Checkpoint checkpoint;
 
     private LogLengths lengths = new LogLengths();

@@ -250,7 +250,7 @@ final class HostLoop implements Executor {
 
     private void finishIteration() {
         if (!lastTasks.isEmpty() && !polling.isBackingOff(nowNs)) {
-            yieldCpu(); // Whoever the datagrams have woken comes first, if it waits for this very core.
+            yieldCpu(); // A process that the datagrams have woken comes first, if it waits for this core.
         }
         for (Runnable task = lastTasks.poll(); task != null; task = lastTasks.poll()) {
             guarded(task);
