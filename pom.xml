@@ -64,7 +64,7 @@
     <inter.version>4.1</inter.version>
     <testfx.version>4.0.18</testfx.version>
     <monocle.version>17.0.10</monocle.version>
-    <junit.version>5.14.5</junit.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.4.0</awaitility.version>
     <archunit.version>1.5.1</archunit.version>
@@ -139,7 +139,7 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.1</version>
+            <groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.2</version>
             <executions>
               <execution>
                 <goals><goal>add-test-source</goal></goals>
@@ -243,9 +243,9 @@
     <pluginManagement>
       <plugins>
         <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
+        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin>
-          <artifactId>maven-compiler-plugin</artifactId><version>3.14.0</version>
+          <artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version>
           <configuration>
             <showWarnings>true</showWarnings>
             <compilerArgs>
@@ -256,7 +256,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <artifactId>maven-surefire-plugin</artifactId><version>3.5.4</version>
+          <artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version>
           <configuration>
             <!-- Most classes use one core, or wait. -->
             <forkCount>${gavel.forks}</forkCount>
@@ -284,7 +284,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <artifactId>maven-failsafe-plugin</artifactId><version>3.5.4</version>
+          <artifactId>maven-failsafe-plugin</artifactId><version>3.6.1</version>
           <configuration>
             <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -308,7 +308,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version>
+          <artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version>
           <executions>
             <execution>
               <id>library-notices</id>
@@ -347,7 +347,7 @@
             </execution>
           </executions>
         </plugin>
-        <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
+        <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
         <plugin>
           <artifactId>maven-checkstyle-plugin</artifactId><version>3.6.0</version>
           <!-- .ci/lint says which files. -->
@@ -357,11 +357,11 @@
             <violationSeverity>warning</violationSeverity>
           </configuration>
           <dependencies>
-            <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>10.26.1</version></dependency>
+            <dependency><groupId>com.puppycrawl.tools</groupId><artifactId>checkstyle</artifactId><version>12.3.1</version></dependency>
           </dependencies>
         </plugin>
         <plugin>
-          <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>2.46.1</version>
+          <groupId>com.diffplug.spotless</groupId><artifactId>spotless-maven-plugin</artifactId><version>3.11.0</version>
           <!-- .ci/format selects the files. -->
           <configuration>
             <java>
@@ -372,7 +372,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <artifactId>maven-jar-plugin</artifactId><version>3.4.2</version>
+          <artifactId>maven-jar-plugin</artifactId><version>3.5.1</version>
           <configuration>
             <archive><manifestEntries><Implementation-Version>${gavel.release}</Implementation-Version></manifestEntries></archive>
           </configuration>
@@ -396,13 +396,13 @@
             </execution>
           </executions>
         </plugin>
-        <plugin><artifactId>maven-shade-plugin</artifactId><version>3.6.0</version></plugin>
+        <plugin><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
-        <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><artifactId>maven-enforcer-plugin</artifactId><version>3.6.1</version></plugin>
-        <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.7.1</version></plugin>
-        <plugin><groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>1.14</version></plugin>
+        <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-deploy-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-enforcer-plugin</artifactId><version>3.7.0</version></plugin>
+        <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
+        <plugin><groupId>org.vafer</groupId><artifactId>jdeb</artifactId><version>1.15</version></plugin>
       </plugins>
     </pluginManagement>
     <plugins>
