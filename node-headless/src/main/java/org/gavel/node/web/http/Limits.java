@@ -4,7 +4,7 @@ package org.gavel.node.web.http;
  * Holds the limits of a web node. They are sized for 1,000 guests on one node who all share one address, as they do
  * behind a NAT router, and for a heap of 64 MB.
  *
- * @param connections the open connections, of up to 14 kB each; idle ones make room for new ones
+ * @param connections the open connections, of up to about 21 kB each; idle ones make room for new ones
  * @param connectionsPerAddress the same for one address, which leaves room for the others
  * @param streams the open event streams; a page has one while it is visible
  * @param streamsPerAddress the same for one address
@@ -48,8 +48,11 @@ public record Limits(
      */
     public static final Rate WRONG_SHORT_CODES = new Rate(10, 1, 30);
 
-    /** Limits the request line and the headers together. A browser sends less than 1 kB. */
-    public static final int HEAD_BYTES = 4_096;
+    /**
+     * Limits the request line and the headers together, at Jetty's default. A browser needs less than 1 kB, but adds
+     * the cookies of every other program on the same address.
+     */
+    public static final int HEAD_BYTES = 8_192;
     /** Limits the number of a request's headers. A browser sends fewer than 20. */
     static final int HEADERS = 40;
     /** Limits a JSON body. The largest real one is a check-in of about 300 bytes. */

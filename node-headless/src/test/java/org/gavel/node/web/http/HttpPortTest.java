@@ -98,6 +98,15 @@ class HttpPortTest {
         assertProblem("GET /bug HTTP/1.1\r\nHost: hall\r\n" + LAST, 500, "internal-error");
     }
 
+    /** Cookies ignore ports, so a browser also sends those of other programs on the same address. */
+    @Test
+    void shouldAcceptAnotherProgramsLargestCookie() throws IOException {
+        serve();
+
+        assertThat(exchange(GET + "Cookie: session=" + "x".repeat(4_096) + "\r\n" + LAST))
+                .startsWith("HTTP/1.1 200");
+    }
+
     @Test
     void shouldSayThatItClosesTheConnectionAfterARequestThatItHasNotReadToItsEnd() throws IOException {
         serve();
