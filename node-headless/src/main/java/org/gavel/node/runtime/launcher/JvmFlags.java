@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The JVM options of each kind of process, and the rules by which they give way to the user's own. The rules that every
@@ -16,8 +18,8 @@ public final class JvmFlags {
     private static final String NO_COUNTERS = "-XX:-UsePerfData";
 
     /**
-     * Lets many nodes share a machine, at about 50 MB each. It names the initial heap too, because a larger one from
-     * the environment would keep Java from starting.
+     * Lets many nodes share a machine, at about 50 MB each. It names the initial heap too, because a larger one among
+     * the user's options would keep Java from starting.
      */
     public static final List<String> SMALL_FOOTPRINT =
             List.of("-Xms64m", "-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xshare:auto", NO_COUNTERS);
@@ -83,8 +85,12 @@ public final class JvmFlags {
 
     private static final String OPTIMISES = "gavel.optimises";
     private static final String HIGHEST_COMPILER = "-XX:TieredStopAtLevel=";
-    private static final String DEBUGGER = "-(agentlib:|Xrun)jdwp\\S*";
+    private static final String DEBUGGER = "-(agentlib:|Xrun)jdwp.*";
     private static final String HEAP_LIMIT = "-(Xmx|XX:MaxRAM|XX:MaxHeapSize).*";
+    private static final String HEAP_SIZE = "-(Xm[snx]|XX:\\w*(HeapSize|NewSize|OldSize|HeapFreeRatio|RAM)).*";
+    /** Matches one option in an environment variable, where quotation marks may enclose spaces. */
+    private static final String OPTION = "([^\\s\"']+|\"[^\"]*\"|'[^']*')+";
+
     private static final String TUNING =
             "-Xm[snx].*|-XX:(Initial|Min|Max)?(RAM|Heap|New|Metaspace|Tiered).*|-XX:\\+Use\\w+GC";
 
@@ -169,13 +175,32 @@ public final class JvmFlags {
         return flags;
     }
 
-    /** Removes a debugger from a new JVM's environment, because this one has taken its port. */
-    static void removeDebugger(Map<String, String> environment) {
+    /**
+     * Removes the options from a new JVM's environment that could keep it from starting: a debugger, whose port this
+     * JVM has taken, and heap sizes if it has its own. Its command line alone would not do, because
+     * {@code _JAVA_OPTIONS} overrides that. The user's heap limit stays for a process that has none.
+     */
+    static void removeConflicts(Map<String, String> environment, List<String> wanted) {
         for (String variable : VARIABLES) {
             if (environment.containsKey(variable)) {
-                environment.put(variable, environment.get(variable).replaceAll(DEBUGGER, ""));
+                String kept = Pattern.compile(OPTION)
+                        .matcher(environment.remove(variable))
+                        .results()
+                        .map(MatchResult::group)
+                        .filter(option -> !conflicts(option.replaceAll("[\"']", ""), wanted))
+                        .collect(Collectors.joining(" "));
+                if (!kept.isEmpty()) {
+                    environment.put(variable, kept);
+                }
             }
         }
+    }
+
+    private static boolean conflicts(String flag, List<String> wanted) {
+        if (flag.matches(HEAP_LIMIT)) {
+            return limitsHeap(wanted);
+        }
+        return flag.matches(DEBUGGER) || flag.matches(HEAP_SIZE) && has(wanted, HEAP_SIZE);
     }
 
     /** Returns the options that a node adds to the user's. A user who has tuned Java gets none. */

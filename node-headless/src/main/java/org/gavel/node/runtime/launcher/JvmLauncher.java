@@ -100,7 +100,7 @@ public record JvmLauncher(String classPath, String mainClass, List<String> flags
             encoded.add(encode(argument));
         }
         ProcessBuilder process = new ProcessBuilder(command(further, encoded));
-        JvmFlags.removeDebugger(process.environment());
+        JvmFlags.removeConflicts(process.environment(), wanted);
         return process;
     }
 

@@ -2,11 +2,18 @@ package org.gavel.node.runtime.launcher;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.VMOption;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the options and arguments with which a JVM is started. */
 class JvmLauncherTest {
@@ -23,6 +30,57 @@ class JvmLauncherTest {
             System.out.write(text.getBytes(UTF_8));
             System.out.flush();
         }
+    }
+
+    /** Starts a JVM with a demo node's options, which prints its heap limit in MB and the property {@code x}. */
+    static final class SmallChild {
+        private SmallChild() {}
+
+        public static void main(String[] args) throws IOException, InterruptedException {
+            if (args.length == 0) {
+                new JvmLauncher(JvmLauncher.current().classPath(), SmallChild.class.getName(), List.of())
+                        .process(JvmFlags.DEMO_NODE, List.of("child"))
+                        .inheritIO()
+                        .start()
+                        .waitFor();
+            } else {
+                VMOption limit = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                        .getVMOption("MaxHeapSize");
+                System.out.print((Long.parseLong(limit.getValue()) >> 20) + " " + System.getProperty("x"));
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "_JAVA_OPTIONS, -Xms256m",
+        "_JAVA_OPTIONS, -XX:InitialHeapSize=128m \"-Xmx256m\"",
+        "JAVA_TOOL_OPTIONS, -Xmn128m",
+        "JDK_JAVA_OPTIONS, -XX:SoftMaxHeapSize=128m -Xmx256m"
+    })
+    void shouldKeepTheEnvironmentsHeapOptionsFromAProcessThatHasItsOwn(String variable, String options)
+            throws IOException {
+        ProcessBuilder parent = new JvmLauncher(
+                        JvmLauncher.current().classPath(), SmallChild.class.getName(), List.of())
+                .process(List.of(), List.of());
+        parent.environment().put(variable, options + " -Dx='a -Xms1m'");
+
+        assertThat(parent.start().getInputStream()).hasContent("64 a -Xms1m");
+    }
+
+    @Test
+    void shouldKeepTheOptionsInTheEnvironmentThatConflictWithNothing() {
+        String options = "-Xms256m -Xmx2g -agentlib:jdwp=transport=dt_socket,server=y";
+
+        assertThat(environmentOf(List.of(), options)).containsExactly(entry("_JAVA_OPTIONS", "-Xms256m -Xmx2g"));
+        assertThat(environmentOf(JvmFlags.EVENT_NODE, options)).containsExactly(entry("_JAVA_OPTIONS", "-Xmx2g"));
+        assertThat(environmentOf(JvmFlags.window(0), options)).isEmpty();
+    }
+
+    private static Map<String, String> environmentOf(List<String> wanted, String options) {
+        Map<String, String> environment = new HashMap<>(Map.of("_JAVA_OPTIONS", options));
+        JvmFlags.removeConflicts(environment, wanted);
+        return environment;
     }
 
     @Test
