@@ -13,6 +13,7 @@ import org.gavel.desktop.launch.DesktopOptions;
 import org.gavel.desktop.launch.Start;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.node.cli.SharedOptions;
 import org.gavel.node.cli.options.Settings;
@@ -69,7 +70,7 @@ class LaunchTest {
                 options,
                 Map.of("XDG_CONFIG_HOME", blocked.toString(), "XDG_STATE_HOME", blocked.toString()),
                 Computer.Platform.LINUX);
-        Stage stage = TestWindow.call(() -> start.open(FakeFeed.ringOf(1)));
+        Stage stage = TestWindow.call(() -> start.open(FakeFeed.ringOf(1), VirtualTime.clock()));
         try {
             TestWindow.run(stage::show);
             TestWindow.await("the warning", () -> stage.getScene().getRoot().lookupAll(".toast .label").stream()

@@ -108,7 +108,7 @@ public final class Start {
         if (feed instanceof LiveFeed live) {
             live.beginBesideWindow();
         }
-        startToolkit(feed, () -> start.open(feed).show());
+        startToolkit(feed, () -> start.open(feed, AppClock.SYSTEM).show());
     }
 
     public static void snapshot(DesktopOptions options, Map<String, String> environment) {
@@ -219,9 +219,9 @@ public final class Start {
     }
 
     /** Not yet shown. */
-    public Stage open(ClusterFeed feed) {
+    public Stage open(ClusterFeed feed, AppClock clock) {
         Stage stage = new Stage();
-        MainWindow window = new MainWindow(stage, feed, settings, source, store, options.readOnly, AppClock.SYSTEM);
+        MainWindow window = new MainWindow(stage, feed, settings, source, store, options.readOnly, clock);
         openScreen(window);
         if (options.bind != null) {
             window.searchOnly(options.bind);

@@ -13,6 +13,7 @@ import javafx.stage.Stage;
 import org.gavel.desktop.model.preferences.PreferencesFile;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.web.Computer;
@@ -31,7 +32,7 @@ class DesktopOptionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"--port 0|--port must be between 1 and 65535, not 0", "--port 70000|not 70000", "--peer here|--peer takes HOST:PORT, not 'here'",
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {"--port 0|--port must be between 1 and 65535, not 0", "--port 70000|not 70000", "--peer here|--peer takes HOST:PORT, not 'here'",
         "--screen kitchen|--screen must be cluster, auctions, timeline, charts, preferences, learn, checkout, overview or guests, not 'kitchen'", "--theme pink|--theme must be dark or light, not 'pink'",
         "--at 5|'5' can mean 5s or 5m", "--at soon|--at: ", "--size big|--size must be WIDTHxHEIGHT", "--size 99x9999|--size must be WIDTHxHEIGHT", "--as  |--as", "--nonsense|Unknown option"})
     void shouldNameWhatIsWrongOnTheCommandLine(String line, String words) {
@@ -87,7 +88,7 @@ class DesktopOptionsTest {
         TestWindow.open(FakeFeed.ringOf(1)).close();
         Start start = new Start(parse("--theme", "dark", "--size", "1000x720", "--port", "45999", "--screen", "preferences"), Map.of("XDG_CONFIG_HOME", home.toString(), "XDG_STATE_HOME", home.toString()), Computer.Platform.LINUX);
         TestWindow.run(() -> {
-            Stage stage = start.open(FakeFeed.ringOf(1));
+            Stage stage = start.open(FakeFeed.ringOf(1), VirtualTime.clock());
             stage.show();
             assertThat(stage.getWidth()).isEqualTo(1_000);
             assertThat(((ToggleButton) stage.getScene().lookup("#" + Ids.Preferences.DARK)).isSelected()).isTrue();
