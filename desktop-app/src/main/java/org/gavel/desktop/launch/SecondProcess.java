@@ -62,7 +62,8 @@ public final class SecondProcess {
     public static int run(Class<?> main, List<String> arguments) throws IOException {
         String classPath = JvmLauncher.current().classPath();
         Optional<Path> jar = CachedCopy.ownJar(classPath);
-        Optional<CachedCopy> cached = jar.flatMap(SecondProcess::cached);
+        Optional<CachedCopy> cached =
+                jar.flatMap(own -> cached(own, CachedCopy.cacheFolder(CACHE), Natives.platform()));
         Optional<PrivateCopy> temporary = cached.isPresent() ? Optional.empty() : jar.flatMap(SecondProcess::copy);
         try {
             if (cached.isPresent()) {
@@ -99,12 +100,13 @@ public final class SecondProcess {
         }
     }
 
-    private static Optional<CachedCopy> cached(Path jar) {
-        return CachedCopy.open(jar, CachedCopy.cacheFolder(CACHE), (copy, folder) -> {
+    /** Opens the jar's copy in the cache, with the platform's native libraries beside it. */
+    static Optional<CachedCopy> cached(Path jar, Path cache, String platform) {
+        return CachedCopy.open(jar, cache, (copy, folder) -> {
             if (!folder.allowsPrograms()) {
                 throw new IOException("native libraries cannot be loaded from " + folder.path());
             }
-            Natives.unpack(copy, Natives.platform(), folder.path());
+            Natives.unpack(copy, platform, folder.path());
         });
     }
 

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.gavel.node.runtime.cache.CachedCopy;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,6 +58,15 @@ class PrivateCopyTest {
             assertThat(copy.jar().resolveSibling("libglass.so")).hasContent(kind);
         }
         assertThat(folders()).as("the copy is deleted when the program exits").isEmpty();
+    }
+
+    @Test
+    void shouldUnpackThePlatformsLibrariesBesideTheCachedCopy() {
+        try (CachedCopy copy = SecondProcess.cached(jar, temporary.resolve("cache"), "mac-aarch64")
+                .orElseThrow()) {
+            assertThat(copy.jar()).hasSameBinaryContentAs(jar);
+            assertThat(copy.jar().resolveSibling("libglass.so")).hasContent("mac-aarch64");
+        }
     }
 
     @Test
