@@ -90,7 +90,7 @@ public class MainWindow extends ScreenHost implements Keys.Window {
     private Pane toastsHome;
     private PhoneWatcher phoneWatcher;
     private Runnable afterTick = () -> { };
-    private BiFunction<FileChoice, Window, Optional<Path>> chooser = SystemChooser::show;
+    private BiFunction<FileChoice, Window, Optional<ChosenFile>> chooser = SystemChooser::show;
     private boolean choosing;
     private boolean closed;
 
@@ -395,11 +395,14 @@ public class MainWindow extends ScreenHost implements Keys.Window {
 
     @Override
     public void choose(FileChoice choice, Consumer<Optional<Path>> answer) {
-        pump.runBetweenTicks(() -> answer.accept(choosing ? Optional.empty() : openChooser(choice)));
+        pump.runBetweenTicks(() -> {
+            Optional<ChosenFile> chosen = choosing ? Optional.empty() : openChooser(choice);
+            chosen.ifPresentOrElse(file -> file.confirm(this, choice, answer), () -> answer.accept(Optional.empty()));
+        });
     }
 
     /** A second request, as from a double click, arrives while the first chooser is open. */
-    private Optional<Path> openChooser(FileChoice choice) {
+    private Optional<ChosenFile> openChooser(FileChoice choice) {
         choosing = true;
         try {
             return chooser.apply(choice, stage);
@@ -409,7 +412,7 @@ public class MainWindow extends ScreenHost implements Keys.Window {
     }
 
     /** Replaces the system's file chooser, which a window without a display does not have. */
-    public void useChooser(BiFunction<FileChoice, Window, Optional<Path>> other) {
+    public void useChooser(BiFunction<FileChoice, Window, Optional<ChosenFile>> other) {
         chooser = other;
     }
 

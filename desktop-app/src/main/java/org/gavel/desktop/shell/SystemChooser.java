@@ -1,7 +1,6 @@
 package org.gavel.desktop.shell;
 
 import java.io.File;
-import java.nio.file.Path;
 import java.util.Optional;
 import javafx.stage.DirectoryChooser;
 import javafx.stage.FileChooser;
@@ -13,14 +12,16 @@ final class SystemChooser {
     private SystemChooser() {}
 
     /** Returns once the user has chosen, or with nothing once the user has cancelled. */
-    static Optional<Path> show(FileChoice choice, Window owner) {
+    static Optional<ChosenFile> show(FileChoice choice, Window owner) {
+        FileChooser files = forFile(choice);
         File chosen =
                 switch (choice.kind()) {
-                    case OPEN -> forFile(choice).showOpenDialog(owner);
-                    case SAVE -> forFile(choice).showSaveDialog(owner);
+                    case OPEN -> files.showOpenDialog(owner);
+                    case SAVE -> files.showSaveDialog(owner);
                     case FOLDER -> forFolder(choice).showDialog(owner);
                 };
-        return Optional.ofNullable(chosen).map(File::toPath);
+        return Optional.ofNullable(chosen)
+                .map(file -> new ChosenFile(file.toPath(), files.getSelectedExtensionFilter()));
     }
 
     private static FileChooser forFile(FileChoice choice) {

@@ -38,6 +38,11 @@ public final class Dialogs {
         return form.yes();
     }
 
+    /** Asks like {@link #confirm}, for a caller that also waits for a refusal. */
+    public static void decide(Desk desk, Question question, Consumer<Boolean> answer) {
+        showDangerous(desk, Form.of(desk, question, Labels.wrapping(ReadingOrder.leftToRight(question.words())), () -> answer.accept(true), () -> answer.accept(false)));
+    }
+
     private static Overlay showDangerous(Desk desk, Form form) {
         form.yes().getStyleClass().add("danger");
         form.overlay().setDefault(form.no());
@@ -82,9 +87,18 @@ public final class Dialogs {
 
     private record Form(Overlay overlay, Button no, Button yes) {
         static Form of(Desk desk, Question question, Node content, Runnable go) {
+            return of(desk, question, content, go, () -> { });
+        }
+
+        static Form of(Desk desk, Question question, Node content, Runnable go, Runnable refused) {
             Overlays overlays = desk.overlays();
             Overlay submitted = overlays.submitted();
-            Runnable cancel = submitted == null ? () -> { } : () -> overlays.show(submitted);
+            Runnable cancel = () -> {
+                if (submitted != null) {
+                    overlays.show(submitted);
+                }
+                refused.run();
+            };
             Overlay overlay = new Overlay(question.id(), question.header(), content, WIDTH_EM);
             overlay.setOnEscape(cancel);
             Button no = overlay.addButton(question.no(), cancel);

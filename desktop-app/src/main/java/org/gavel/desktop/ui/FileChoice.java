@@ -9,6 +9,9 @@ import javafx.stage.FileChooser.ExtensionFilter;
  * @param name the suggested name of a file to save, and otherwise empty
  */
 public record FileChoice(Kind kind, String title, String name, List<ExtensionFilter> filters) {
+    /** Offers every file. macOS needs the second pattern, and Linux the first for names without a dot. */
+    public static final ExtensionFilter ALL_FILES = new ExtensionFilter("All files", "*", "*.*");
+
     /** What the user chooses. */
     public enum Kind {
         OPEN,

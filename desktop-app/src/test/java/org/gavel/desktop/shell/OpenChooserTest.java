@@ -31,7 +31,7 @@ class OpenChooserTest {
                 app.useChooser((choice, owner) -> {
                     open.set(true);
                     Platform.enterNestedEventLoop(this);
-                    return Optional.of(Path.of(choice.name()));
+                    return Optional.of(new ChosenFile(Path.of(choice.name()), null));
                 });
             });
 

@@ -38,7 +38,7 @@ final class BidsExport {
                         "Export the bids of all auctions",
                         "bids-" + desk.clock().today() + ".csv",
                         new FileChooser.ExtensionFilter("CSV (this computer's regional format)", "*.csv"),
-                        new FileChooser.ExtensionFilter("All files", "*")),
+                        FileChoice.ALL_FILES),
                 file -> export(desk, model, file));
     }
 

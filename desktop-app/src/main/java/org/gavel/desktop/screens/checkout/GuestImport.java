@@ -76,7 +76,7 @@ final class GuestImport {
                 FileChoice.toOpen(
                         "Choose the guest list, with a column of names",
                         new FileChooser.ExtensionFilter("Guest lists", "*.xlsx", "*.ods", "*.csv", "*.tsv", "*.txt"),
-                        new FileChooser.ExtensionFilter("All files", "*")),
+                        FileChoice.ALL_FILES),
                 file -> open(file, LotsFile.Hints.NONE));
     }
 

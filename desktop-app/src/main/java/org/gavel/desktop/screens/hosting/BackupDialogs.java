@@ -149,10 +149,7 @@ public final class BackupDialogs {
                 Labels.wrapping(
                         "The event continues on this computer as it was when the backup was saved, with its"
                                 + " open sales in a break. Its other computers must join it again. The original stays as it is."));
-        TextField file = fileField(
-                form,
-                OPEN,
-                FileChoice.toOpen("Open a backup", filter(), new FileChooser.ExtensionFilter("All files", "*")));
+        TextField file = fileField(form, OPEN, FileChoice.toOpen("Open a backup", filter(), FileChoice.ALL_FILES));
         TextField words = HostingDialogs.field(form, OPEN + "-words", "The event's five words", "");
         TextField name = HostingDialogs.field(
                 form, OPEN + "-name", "Your name", desk.settings().name());

@@ -21,7 +21,7 @@ public final class ListReader {
                 FileChoice.toOpen(
                         "Choose the lot list",
                         new FileChooser.ExtensionFilter("Lot lists", "*.xlsx", "*.ods", "*.csv", "*.tsv", "*.txt"),
-                        new FileChooser.ExtensionFilter("All files", "*")),
+                        FileChoice.ALL_FILES),
                 then);
     }
 

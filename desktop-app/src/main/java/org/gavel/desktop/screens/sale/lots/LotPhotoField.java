@@ -62,7 +62,7 @@ final class LotPhotoField extends VBox {
                         "Choose the lot's photo",
                         new FileChooser.ExtensionFilter(
                                 "Photos", "*.jpg", "*.jpeg", "*.png", "*.gif", "*.bmp", "*.JPG", "*.JPEG", "*.PNG"),
-                        new FileChooser.ExtensionFilter("All files", "*")),
+                        FileChoice.ALL_FILES),
                 file -> show(new Photo.Local(file)));
     }
 
