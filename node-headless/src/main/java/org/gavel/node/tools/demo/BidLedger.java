@@ -188,7 +188,8 @@ public final class BidLedger {
         return Waiting.until(this, () -> isOver() && underWay() <= 0, timeoutMs);
     }
 
-    private boolean isOver() {
+    /** Returns whether every watcher has seen the end of the auction. */
+    synchronized boolean isOver() {
         return !watchers.isEmpty() && watchers.stream().allMatch(watcher -> watcher.ended || watcher.closed != null);
     }
 

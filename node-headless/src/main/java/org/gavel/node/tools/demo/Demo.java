@@ -1,5 +1,7 @@
 package org.gavel.node.tools.demo;
 
+import static org.gavel.node.tools.demo.DemoWaits.TIMEOUT_MS;
+
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
@@ -40,11 +42,8 @@ import org.gavel.protocol.trace.TraceEvent;
 final class Demo implements AutoCloseable {
     private static final String CLUSTER = "demo";
     private static final long DURATION_MS = 20_000;
-    private static final long READY_MS = 45_000;
-    private static final long SETTLE_MS = 40_000;
-    private static final long TAKE_OVER_MS = 12_000;
-    private static final long RESTORE_MS = 6_000;
-    private static final long END_MS = 12_000;
+    /** A kill waits at most this long for its bids, so that a slow computer has time for the remaining steps. */
+    private static final long BIDDING_MS = 5_000;
     /** Traces come in batches: so long after the fact, all of them are here. */
     private static final long TRACES_MS = 400;
     /** Accepted bids before the first kill, and before the second. */
@@ -63,7 +62,7 @@ final class Demo implements AutoCloseable {
     private final BidLedger ledger = new BidLedger();
     private final List<Bidder> bidders = new ArrayList<>();
     private final List<DemoReport.TakeOver> takeOvers = new ArrayList<>();
-    private final List<String> complaints = new ArrayList<>();
+    private final DemoWaits waits;
     private final ScheduledExecutorService pace;
     private final SecureRandom random = new SecureRandom();
     private final long startedNs = System.nanoTime();
@@ -75,6 +74,7 @@ final class Demo implements AutoCloseable {
         this.nodeCount = nodeCount;
         this.report = report;
         this.history = history;
+        waits = new DemoWaits(report, ledger::isOver);
         processes = new NodeProcesses(launcher);
         ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(1, task -> {
             Thread thread = new Thread(task, "bidders");
@@ -89,27 +89,22 @@ final class Demo implements AutoCloseable {
     boolean run() throws IOException, InterruptedException {
         startRing();
         StartResult auction = startAuction();
-        ledger.awaitAccepted(BIDS_BEFORE_KILL, TAKE_OVER_MS);
+        ledger.awaitAccepted(BIDS_BEFORE_KILL, BIDDING_MS);
         tellStanding();
-        killActive(auction);
-        awaitRestored(auction);
-        ledger.awaitAccepted(ledger.acceptedCount() + BIDS_BEFORE_KILL, TAKE_OVER_MS);
+        if (killActive(auction)) {
+            awaitRestored(auction);
+        }
+        ledger.awaitAccepted(ledger.acceptedCount() + BIDS_BEFORE_KILL, BIDDING_MS);
         tellStanding();
         killManager();
-        if (!ledger.awaitEnd(DURATION_MS + END_MS)) {
-            complaints.add("the auction did not end, or bids are still unanswered");
+        if (!ledger.awaitEnd(TIMEOUT_MS)) {
+            throw DemoWaits.timeout("the auction ended and every bid was answered");
         }
         bidders.forEach(Bidder::stop);
         awaitIdle();
-        Verdict verdict = withOwnComplaints(ledger.verdict());
+        Verdict verdict = ledger.verdict();
         report.verdict(verdict, auction.auctionId(), takeOvers, sinceStartMs());
         return verdict.holds();
-    }
-
-    private Verdict withOwnComplaints(Verdict v) {
-        complaints.addAll(v.complaints());
-        return new Verdict(v.sent(), v.accepted(), v.rejected(), v.unanswered(), v.lost(), v.doubled(), v.winner(), v.winnerName(), v.priceCents(),
-            List.copyOf(complaints));
     }
 
     private long sinceStartMs() {
@@ -128,10 +123,10 @@ final class Demo implements AutoCloseable {
             started.add(processes.start(NodeLaunch.onLoopback(CLUSTER, port, part.uid(), part.name(), JvmFlags.DEMO_NODE, List.of("--allow-faults", "--no-data"))));
         }
         for (LocalNode node : started) {
-            node.awaitReady(READY_MS);
+            node.awaitReady(TIMEOUT_MS);
         }
-        if (!cluster.await(c -> c.isSettled(nodeCount), SETTLE_MS)) {
-            throw new NodeFailedException("the " + nodeCount + " nodes did not agree on one ring within " + SETTLE_MS / 1_000 + " s; they report: "
+        if (!cluster.await(c -> c.isSettled(nodeCount), TIMEOUT_MS)) {
+            throw new NodeFailedException("the " + nodeCount + " nodes did not agree on one ring within " + TIMEOUT_MS / 1_000 + " s; they report: "
                 + cluster.statuses().stream().map(s -> s.name() + " " + s.phase() + " " + s.role() + " " + s.view()).toList(), null);
         }
         house = client("house");
@@ -143,7 +138,7 @@ final class Demo implements AutoCloseable {
     }
 
     private AuctionHouse client(String name, Uid uid) throws IOException {
-        GavelClient client = GavelClient.open(bind, port, List.of(), ClientSettings.defaults(CLUSTER, uid, name));
+        GavelClient client = GavelClient.open(bind, port, List.of(), ClientSettings.defaults(CLUSTER, uid, name).withTimeoutMs(TIMEOUT_MS));
         opened.add(client::close);
         return new RecordedHouse(client, uid, history, () -> { });
     }
@@ -158,8 +153,8 @@ final class Demo implements AutoCloseable {
         for (int i = 1; i <= 2; i++) {
             client("watcher " + i).watch(auction.auctionId(), ledger.watcher("watcher " + i));
         }
-        if (!ledger.awaitWatching(TAKE_OVER_MS)) {
-            throw new NodeFailedException("no node answered the request to watch " + auction.auctionId(), null);
+        if (!ledger.awaitWatching(TIMEOUT_MS)) {
+            throw DemoWaits.timeout("a node answered the request to watch " + auction.auctionId());
         }
         for (String name : Cast.BIDDERS) {
             Uid uid = new Uid(random.nextLong() | 1);
@@ -183,59 +178,52 @@ final class Demo implements AutoCloseable {
     /** The INM fills the group up as long as somebody is idle. */
     private void awaitRestored(StartResult auction) throws InterruptedException {
         int followers = Math.min(3, nodeCount - 3);
-        long deadlineMs = sinceStartMs() + RESTORE_MS;
-        while (sinceStartMs() < deadlineMs) {
-            AuctionInfo info = info(auction).orElse(null);
-            if (info != null && info.nodes().followers().size() >= followers && info.nodes().active() != null) {
-                report.notice("the auctioneer has " + info.nodes().followers().size() + (followers == 3 ? " followers again" : " followers; no idle node is left to add"));
-                return;
-            }
-            cluster.await(c -> false, TRACES_MS);
-        }
-        complaints.add("the auctioneer did not have " + followers + " followers again within " + RESTORE_MS / 1_000 + " s");
+        waits.duringAuction("the auctioneer had " + followers + " followers again", ms -> {
+            Optional<Integer> restored = info(auction).map(AuctionInfo::nodes).filter(nodes -> nodes.active() != null)
+                .map(nodes -> nodes.followers().size()).filter(count -> count >= followers);
+            cluster.await(c -> restored.isPresent(), ms);
+            return restored;
+        }).ifPresent(count -> report.notice("the auctioneer has " + count + (followers == 3 ? " followers again" : " followers; no idle node is left to add")));
     }
 
     private void awaitIdle() throws InterruptedException {
-        boolean idle = cluster.await(c -> c.statuses().stream().allMatch(s -> s.auctionId().isEmpty()), END_MS);
-        if (!idle) {
-            complaints.add("nodes still serve the auction " + END_MS / 1_000 + " s after its end");
+        if (!cluster.await(c -> c.statuses().stream().allMatch(s -> s.auctionId().isEmpty()), TIMEOUT_MS)) {
+            throw DemoWaits.timeout("all nodes left the finished auction");
         }
     }
 
     // ---------------------------------------------------------------- the crashes
 
-    private void killActive(StartResult auction) throws InterruptedException {
-        NodeStatus active = byRole(Duty.ACTIVE);
+    /** Returns whether the auction lasted until a new auctioneer had accepted a bid. */
+    private boolean killActive(StartResult auction) throws InterruptedException {
+        NodeStatus active = waits.duringAuction("its auctioneer was killed", ms -> cluster.awaitStatus(s -> s.duty() == Duty.ACTIVE, ms)).orElse(null);
         if (active == null) {
-            complaints.add("there is no auctioneer to kill");
-            return;
+            return false;
         }
         Moment kill = kill(active);
-        NodeStatus successor = cluster.awaitStatus(s -> isSuccessor(s, Duty.ACTIVE, active), TAKE_OVER_MS).orElse(null);
+        NodeStatus successor = waits.duringAuction("a new auctioneer was seen", ms -> cluster.awaitStatus(s -> isSuccessor(s, Duty.ACTIVE, active), ms)).orElse(null);
         if (successor == null) {
             tellStory(active, kill, auction.group());
-            complaints.add("no auctioneer took over from " + active.name());
-            return;
+            return false;
         }
         // Its first status says that it serves; what is answered from then on is its own.
         long servesNs = kill.ns + (successor.sentAtMs() - kill.wallMs - 1) * 1_000_000;
-        ledger.awaitAcceptedSince(servesNs, TAKE_OVER_MS);
+        Optional<Long> acceptedNs = waits.duringAuction("the new auctioneer accepted a bid", ms -> {
+            ledger.awaitAcceptedSince(servesNs, ms);
+            return ledger.firstAcceptedSince(servesNs).stream().boxed().findFirst();
+        });
         tellStory(active, kill, auction.group());
-        ledger.firstAcceptedSince(servesNs).ifPresentOrElse(
-            ns -> tookOver(DemoReport.TakeOver.NEXT_BID, active, successor, (ns - kill.ns) / 1_000_000),
-            () -> complaints.add("no bid was accepted after killing " + active.name()));
+        acceptedNs.ifPresent(ns -> tookOver(DemoReport.TakeOver.NEXT_BID, active, successor, (ns - kill.ns) / 1_000_000));
+        return acceptedNs.isPresent();
     }
 
     private void killManager() throws InterruptedException {
-        NodeStatus inm = byRole(Duty.INM);
-        if (inm == null) {
-            complaints.add("there is no manager to kill");
-            return;
-        }
+        NodeStatus inm = cluster.awaitStatus(s -> s.duty() == Duty.INM, TIMEOUT_MS).orElseThrow(() -> DemoWaits.timeout("a manager was elected"));
         Moment kill = kill(inm);
-        Optional<NodeStatus> successor = cluster.awaitStatus(s -> isSuccessor(s, Duty.INM, inm), TAKE_OVER_MS);
+        NodeStatus successor = cluster.awaitStatus(s -> isSuccessor(s, Duty.INM, inm), TIMEOUT_MS)
+            .orElseThrow(() -> DemoWaits.timeout("a new manager took over from " + inm.name()));
         tellStory(inm, kill, Links.RING_GROUP);
-        successor.ifPresentOrElse(s -> tookOver(DemoReport.TakeOver.NEW_MANAGER, inm, s, s.sentAtMs() - kill.wallMs), () -> complaints.add("no manager took over from " + inm.name()));
+        tookOver(DemoReport.TakeOver.NEW_MANAGER, inm, successor, successor.sentAtMs() - kill.wallMs);
     }
 
     private record Moment(long ns, long wallMs) { }
@@ -245,7 +233,7 @@ final class Demo implements AutoCloseable {
         report.killing(new NodeInfo(node.uid(), node.name(), node.address(), node.duty(), node.auctionId(), node.incarnation(), 0, null));
         Moment moment = new Moment(System.nanoTime(), System.currentTimeMillis());
         process.kill();
-        process.awaitEnd(TAKE_OVER_MS);
+        process.awaitEnd(TIMEOUT_MS);
         return moment;
     }
 
@@ -271,10 +259,6 @@ final class Demo implements AutoCloseable {
         DemoReport.TakeOver takeOver = new DemoReport.TakeOver(what, killed.name(), successor.name(), ms);
         takeOvers.add(takeOver);
         report.takeOver(takeOver);
-    }
-
-    private NodeStatus byRole(Duty role) {
-        return cluster.statuses().stream().filter(s -> s.duty() == role).findFirst().orElse(null);
     }
 
     private static boolean isSuccessor(NodeStatus status, Duty role, NodeStatus killed) {
