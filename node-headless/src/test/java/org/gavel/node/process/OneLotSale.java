@@ -7,8 +7,10 @@ import static org.gavel.protocol.auction.SaleLotBuilder.aLot;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.IntStream;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.tools.demo.BidLedger;
 import org.gavel.node.tools.demo.Bidder;
@@ -19,12 +21,15 @@ import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionListener;
+import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
+import org.gavel.testing.Eventually;
+import org.junit.jupiter.api.function.Executable;
 
 /**
  * A live sale of one lot, with three bidders that outbid each other and two clients that watch. It has no deadline and
@@ -58,14 +63,8 @@ final class OneLotSale implements AutoCloseable {
         for (String name : List.of("mika", "tove", "juri")) {
             Uid uid = new Uid(0xb1d0 + bidders.size());
             GavelClient client = cluster.client(name, uid);
-            Bidder bidder = new Bidder(
-                    client,
-                    uid,
-                    saleId,
-                    START_CENTS,
-                    ledger,
-                    scheduler,
-                    amountCents -> client.say(saleId, SaleWord.bid(LOT, amountCents, 0)));
+            Bidder bidder =
+                    new Bidder(client, uid, saleId, START_CENTS, ledger, scheduler, cents -> bid(client, cents));
             bidders.add(bidder);
             await(bidder.start());
         }
@@ -76,6 +75,40 @@ final class OneLotSale implements AutoCloseable {
         assertThat(ledger.awaitAccepted(ledger.acceptedCount() + count, PATIENCE_MS))
                 .as("%d more bids are accepted", count)
                 .isTrue();
+    }
+
+    /** Adds a bidder who keeps this many bids in flight, until the result is stopped. */
+    BidFlood flood(GavelClient client, int inFlight) throws Exception {
+        await(client.join(saleId, event -> {}));
+        BidFlood flood = new BidFlood(client.bidderId(), ledger, START_CENTS, cents -> bid(client, cents));
+        IntStream.range(0, inFlight).forEach(each -> flood.bid());
+        return flood;
+    }
+
+    private CompletableFuture<BidResult> bid(GavelClient client, long amountCents) {
+        return client.say(saleId, SaleWord.bid(LOT, amountCents, 0));
+    }
+
+    /** Waits until at least this many bids are unanswered. */
+    void awaitInFlight(int count) {
+        Eventually.USUALLY.sees(count + " bids in flight", ledger::underWay, inFlight -> inFlight >= count);
+    }
+
+    /** Runs a step while no bid is in flight and the bidders make none. */
+    void withoutBids(Executable step) throws Throwable {
+        CompletableFuture<Void> paused = new CompletableFuture<>();
+        CompletableFuture<Void> resumed = new CompletableFuture<>();
+        scheduler.execute(() -> {
+            paused.complete(null);
+            resumed.join();
+        });
+        try {
+            await(paused);
+            Eventually.USUALLY.sees("every bid is answered", ledger::underWay, inFlight -> inFlight == 0);
+            step.execute();
+        } finally {
+            resumed.complete(null);
+        }
     }
 
     /** Sells the lot while bids are still flowing, ends the sale, and compares all answers with the watchers' order. */

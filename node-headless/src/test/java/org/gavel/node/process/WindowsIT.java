@@ -8,8 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -38,14 +41,18 @@ class WindowsIT {
     }
 
     @Test
-    void shouldTakeOverAnAuctionAndResumeItFromDisk() throws Exception {
+    void shouldTakeOverAnAuctionAndResumeItFromDisk() throws Throwable {
         try (ProcessCluster cluster = new ProcessCluster()) {
             cluster.start(3);
             Process windows = start(cluster, "node --exit-with-parent --data C:/node --uid 0x" + WINDOWS);
             cluster.awaitSettled(4);
             try (OneLotSale sale = new OneLotSale(cluster)) {
                 sale.awaitMoreBids(BIDS);
-                cluster.process(cluster.awaitRole("active")).kill();
+                // The best log wins an election, and the ID decides only among equal logs.
+                sale.withoutBids(() -> {
+                    awaitEqualLogs(cluster);
+                    cluster.process(cluster.awaitRole("active")).kill();
+                });
                 assertThat(cluster.watched()
                                 .awaitStatus(
                                         node -> node.role().equals("active")
@@ -57,6 +64,11 @@ class WindowsIT {
 
                 // The auction's only other node is no quorum, so bids resume only if this one returns with its log.
                 windows.destroyForcibly().waitFor();
+                // Wine's server may still hold the lock on the data folder.
+                Eventually.USUALLY.sees(
+                        "the Windows node no longer responds",
+                        () -> cluster.watched().status(WINDOWS.toString()),
+                        Optional::isEmpty);
                 start(cluster, "node --exit-with-parent --data C:/node");
                 sale.awaitMoreBids(BIDS);
 
@@ -95,6 +107,18 @@ class WindowsIT {
             cluster.awaitGoodbye(supervised);
             assertThat(ProcessCluster.exitCode(supervisor)).isEqualTo(130);
         }
+    }
+
+    /** Waits until all three replicas have reported the same log since this call began. */
+    private static void awaitEqualLogs(ProcessCluster cluster) {
+        long sinceMs = System.currentTimeMillis();
+        Eventually.USUALLY.sees(
+                "three equal logs",
+                () -> cluster.watched().statuses().stream()
+                        .filter(node -> node.auction() != null && node.sentAtMs() > sinceMs)
+                        .map(node -> node.auction().lastIndex())
+                        .toList(),
+                ends -> ends.size() == 3 && Set.copyOf(ends).size() == 1);
     }
 
     private static Process start(ProcessCluster cluster, String command) throws IOException {

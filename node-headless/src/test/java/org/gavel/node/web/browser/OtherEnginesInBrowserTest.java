@@ -24,6 +24,18 @@ import org.openqa.selenium.remote.RemoteWebDriver;
 /** Takes a guest from check-in to the bill in the engines that the other browser tests do not use. */
 @Tag("release")
 class OtherEnginesInBrowserTest {
+    /** Good news disappears after a few seconds, so the page itself notes each message while it is visible. */
+    private static final String RECORD_MESSAGES =
+            """
+            window.shownMessages = "";
+            const title = document.getElementById("message-title");
+            new MutationObserver(() => {
+              if (title.getClientRects().length) window.shownMessages += title.textContent + "\\n";
+            }).observe(document.getElementById("message"), {
+              attributes: true, characterData: true, childList: true, subtree: true,
+            });
+            """;
+
     private RemoteWebDriver page;
 
     @ParameterizedTest
@@ -49,8 +61,12 @@ class OtherEnginesInBrowserTest {
             shown("bid", "Bid €10").click();
             shown("lot-badge", "Winning");
 
+            page.executeScript(RECORD_MESSAGES);
             cluster.command(sale, SaleWord.closeLots("1"));
-            shown("message-title", "You won Lamp");
+            Eventually.USUALLY.sees(
+                    "the message about the win",
+                    () -> (String) page.executeScript("return window.shownMessages"),
+                    messages -> messages.contains("You won Lamp"));
             shown("paddle", "Paddle").click();
             shown("bill", "€11.00");
         }
