@@ -44,6 +44,11 @@ final class DiskNodes {
     /** Kills all nodes, starts them again, and waits until they are one ring. */
     void cutPower() throws InterruptedException {
         switchOff(nodes);
+        restorePower();
+    }
+
+    /** Starts all nodes again after {@link #switchOff}, and waits until they are one ring. */
+    void restorePower() throws InterruptedException {
         // Their last statuses would still look like a ring.
         Eventually.USUALLY.sees("no node responds", cluster.watched()::statuses, List::isEmpty);
         nodes.replaceAll(node -> cluster.processes().start(node.launch()));

@@ -14,6 +14,7 @@ class PowerCutIT {
     private static final int NODES = 4;
     private static final int CUTS = 2;
     private static final int BIDS_BETWEEN = 10;
+    private static final int IN_FLIGHT = 300;
 
     @TempDir
     Path disks;
@@ -32,6 +33,28 @@ class PowerCutIT {
                 Verdict verdict = sale.sell();
                 assertThat(verdict.complaints()).isEmpty();
                 assertThat(verdict.winner()).isNotEmpty();
+            }
+        }
+    }
+
+    @Test
+    void shouldKeepEveryAcknowledgedBidOnceWithHundredsInFlight() throws Exception {
+        try (ProcessCluster cluster = new ProcessCluster()) {
+            DiskNodes nodes = new DiskNodes(cluster, disks);
+            nodes.add(NODES).awaitRing();
+            try (OneLotSale sale = new OneLotSale(cluster)) {
+                BidFlood flood = sale.flood(cluster.client("flo"), IN_FLIGHT);
+                sale.awaitMoreBids(IN_FLIGHT);
+
+                DiskNodes.switchOff(nodes.all());
+                sale.awaitInFlight(IN_FLIGHT);
+                flood.stop();
+                nodes.restorePower();
+                sale.awaitMoreBids(BIDS_BETWEEN);
+
+                Verdict verdict = sale.sell();
+                assertThat(verdict.complaints()).isEmpty();
+                assertThat(verdict.accepted()).isGreaterThan(IN_FLIGHT);
             }
         }
     }
