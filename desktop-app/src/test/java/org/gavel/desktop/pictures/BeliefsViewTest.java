@@ -78,13 +78,13 @@ class BeliefsViewTest {
         look("deposed");
         String successor =
                 studio.view().nameOf(studio.view().accounts().inFocus(LAMP).leader());
-        assertThat(texts(".belief-grid")).contains(former.name(), successor, "€45", "€60", "7 nodes", "6 nodes");
+        assertThat(texts(".belief-grid")).contains(former.name(), successor, "45.00", "60.00", "7 nodes", "6 nodes");
         assertThat(texts(".node-figure.auctioneer")).anyMatch(text -> text.startsWith("Believes it leads"));
-        assertThat(texts(DEPOSED + " .tone-stored")).contains("€50");
-        assertThat(studio.text("vote-reason")).endsWith(former.name() + "'s €50 was never committed.");
+        assertThat(texts(DEPOSED + " .tone-stored")).contains("50.00");
+        assertThat(studio.text("vote-reason")).endsWith(former.name() + "'s 50.00 was never committed.");
 
         studio.press(ClusterIds.WHOLE_LOG);
-        studio.awaitText("#" + ClusterIds.LOG_TABLE, "A bid of €60");
+        studio.awaitText("#" + ClusterIds.LOG_TABLE, "A bid of 60.00");
         look("whole-log");
         TestWindow.run(() -> {
             TableView<?> table = (TableView<?>) find(ClusterIds.LOG_TABLE);
@@ -96,7 +96,7 @@ class BeliefsViewTest {
         studio.app().feed().nodes().healAll().join();
         awaitText(DEPOSED, "Has given way");
         look("healed");
-        assertThat(texts(DEPOSED + " .superseded")).containsExactly("€50");
+        assertThat(texts(DEPOSED + " .superseded")).containsExactly("50.00");
         studio.passUntil("the row is gone", () -> studio.texts(DEPOSED).isEmpty());
         TestWindow.run(() ->
                 ((ButtonBase) ((Pane) find(ClusterIds.FOCUS)).getChildren().get(1)).fire());

@@ -99,7 +99,7 @@ final class Tour {
 
     /** Waits until each of the four logs shows the last bid before the failover and the one after it. */
     void requireBidsInEveryLog() {
-        studio.passUntil("every log shows the bids", () -> Stream.of("€55", "€70")
+        studio.passUntil("every log shows the bids", () -> Stream.of("55.00", "70.00")
                 .allMatch(bid -> Collections.frequency(studio.texts("#vote-rows"), bid) == 4));
     }
 

@@ -31,7 +31,7 @@ class VotesPanelTest {
         studio.awaitText(".ring", "Slow-motion replay");
         studio.press("election-play");
         studio.awaitText(PANEL, "Bids wait");
-        assertThat(TestWindow.call(() -> studio.texts(PANEL))).contains("€50");
+        assertThat(TestWindow.call(() -> studio.texts(PANEL))).contains("50.00");
 
         studio.press("election-skip");
         studio.awaitText(PANEL, "takes bids");

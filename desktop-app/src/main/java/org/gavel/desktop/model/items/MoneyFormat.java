@@ -2,7 +2,10 @@ package org.gavel.desktop.model.items;
 
 import java.util.Locale;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.money.AmountNotation;
+import org.gavel.protocol.money.Currencies;
 import org.gavel.protocol.web.EventField;
 import org.gavel.protocol.web.EventProfile;
 
@@ -48,11 +51,25 @@ public record MoneyFormat(String currency) {
                 : view.market().status().auctions().stream()
                         .filter(info -> info.auctionId().equals(auctionId))
                         .findFirst()
-                        .map(SampleItems::money)
+                        .map(MoneyFormat::of)
                         .orElse(PLAIN);
     }
 
-    /** Returns a text such as €1,250, or a dash for a negative amount, which stands for an unknown one. */
+    /** Returns the format of the currency that a single auction names, or else of the event's. */
+    public static MoneyFormat of(AuctionInfo auction) {
+        return auction.currency() == null || auction.currency().isEmpty()
+                ? ofEvent
+                : new MoneyFormat(auction.currency());
+    }
+
+    /** Returns the format that an auction of this item would have. */
+    public static MoneyFormat of(ItemInfo item) {
+        return item.currency() == null || Currencies.areSame(item.currency(), ofEvent.currency())
+                ? ofEvent
+                : new MoneyFormat(item.currency());
+    }
+
+    /** Returns a text such as €1,250 or 1,250.00, or a dash for a negative amount, which stands for an unknown one. */
     public String format(long cents) {
         return cents < 0 ? "–" : notation.display(cents, currency);
     }

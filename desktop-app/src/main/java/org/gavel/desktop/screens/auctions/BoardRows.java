@@ -5,7 +5,6 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.faults.Countdown;
 import org.gavel.desktop.model.items.MoneyFormat;
-import org.gavel.desktop.model.items.SampleItems;
 import org.gavel.desktop.screens.auctions.AuctionRow.State;
 import org.gavel.desktop.screens.bidform.Mine;
 import org.gavel.desktop.screens.sale.AuctionProgress;
@@ -34,7 +33,7 @@ final class BoardRows {
     /** Builds the row for an auction of one item. */
     static AuctionRow ofItem(AuctionInfo info, SaleModel single, Countdown clock, ClusterView view) {
         AuctionProgress progress = single.progress();
-        MoneyFormat money = SampleItems.money(info);
+        MoneyFormat money = MoneyFormat.of(info);
         LotInfo lot = single.isKnown() ? single.currentLot().lot() : null;
         boolean over = isOver(info, progress);
         boolean newer =

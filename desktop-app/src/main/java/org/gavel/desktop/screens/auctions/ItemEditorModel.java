@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.model.items.MoneyFormat;
-import org.gavel.desktop.model.items.SampleItems;
 import org.gavel.node.client.ItemApi;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.ItemEdit;
@@ -54,7 +53,7 @@ final class ItemEditorModel {
     }
 
     static ItemEditorModel of(ItemInfo item) {
-        ItemEditorModel model = new ItemEditorModel(item, SampleItems.money(item));
+        ItemEditorModel model = new ItemEditorModel(item, MoneyFormat.of(item));
         model.type(Field.TITLE, item.title());
         model.type(Field.DESCRIPTION, Objects.requireNonNullElse(item.description(), ""));
         model.type(Field.START_PRICE, model.money.format(item.startPriceCents()));

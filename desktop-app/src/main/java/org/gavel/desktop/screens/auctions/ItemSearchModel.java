@@ -9,7 +9,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.gavel.desktop.feed.Failures;
-import org.gavel.desktop.model.items.SampleItems;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.node.client.ItemApi;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ItemInfo;
@@ -233,7 +233,7 @@ final class ItemSearchModel {
         return new Row(
                 item,
                 PlainText.line(item.title()) + (repeated ? " · " + item.id() : ""),
-                SampleItems.money(item).format(item.startPriceCents()));
+                MoneyFormat.of(item).format(item.startPriceCents()));
     }
 
     private static int find(List<ItemInfo> items, String itemId) {

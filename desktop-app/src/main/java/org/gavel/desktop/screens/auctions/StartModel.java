@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.items.MoneyFormat;
-import org.gavel.desktop.model.items.SampleItems;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.ItemInfo;
@@ -58,7 +57,7 @@ final class StartModel {
     }
 
     private MoneyFormat money() {
-        return item == null ? MoneyFormat.PLAIN : SampleItems.money(item);
+        return item == null ? MoneyFormat.PLAIN : MoneyFormat.of(item);
     }
 
     ItemInfo item() {

@@ -9,7 +9,7 @@ public final class BiddingStyles {
     /** Marks a part whose amount needs smaller figures. */
     static final PseudoClass LONG = PseudoClass.getPseudoClass("long");
 
-    private static final int SHORT_AMOUNT_CHARS = 10;
+    private static final int SHORT_AMOUNT_CHARS = 9;
 
     private BiddingStyles() {}
 

@@ -31,7 +31,7 @@ final class LessonStage extends BorderPane {
 
     private static final double SLOT_EM = 9.143;
     private static final double TOKENS_EM = 22;
-    private static final double DIAGRAM_MIN_EM = 27.5;
+    private static final double DIAGRAM_MIN_EM = 29;
     private static final double DIAGRAM_SHARE = 0.48;
     /** These two are the room that the cards have in the smallest window at the default font size. */
     private static final double WIDTH_MIN_EM = 42;
@@ -74,12 +74,7 @@ final class LessonStage extends BorderPane {
             election.reset();
         }
         List<BoardLine> board = auctions.stream()
-                .map(one -> BoardLine.of(
-                        one.auctionId(),
-                        one.title(),
-                        one.priceCents(),
-                        one.bids(),
-                        MoneyFormat.of(tick.view(), one.auctionId())))
+                .map(one -> BoardLine.of(one.auctionId(), one.title(), one.priceCents(), one.bids(), MoneyFormat.PLAIN))
                 .toList();
         ring.showPartition(partition);
         ring.show(tick, partition.fromEachSide(election.present(tick.view())), board);

@@ -11,7 +11,7 @@ import org.gavel.protocol.explain.ElectionAccount;
 /**
  * A bid or an election, which the diagram draws as one labelled group.
  *
- * @param title such as "Bid €55" or "Election"
+ * @param title such as "Bid 55.00" or "Election"
  * @param detail such as "accepted in 2 ms"
  * @param notes the notes at a client's events by entry number, such as "Accepted"; empty for an election
  * @param entries the entries that belong to it, oldest first; never empty

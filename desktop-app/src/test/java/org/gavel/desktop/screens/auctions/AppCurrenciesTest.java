@@ -51,6 +51,15 @@ class AppCurrenciesTest {
         }
     }
 
+    @Test
+    void shouldShowASampleItemWithoutACurrencyInALab() {
+        StartModel form = new StartModel(new ManualClock());
+
+        form.item(new ItemInfo("lamp", "Banker's lamp", null, 40_00, 5_00, null, null, null, false));
+
+        assertThat(form.startPriceUnderstood()).isEqualTo("40.00 (from the catalogue)");
+    }
+
     private static ItemInfo mug(String currency) {
         return new ItemInfo("mug", "Mug", null, 5_00, 1_00, null, null, currency, false);
     }

@@ -88,14 +88,14 @@ class AuctionsScreenTest extends AuctionsWindow {
         house.histories.lines.add(FakeHistories.bid(4, "mika", 6_000));
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.ME, "mika", 6_000));
         TestWindow.await("two lines", () -> window.find(Ids.Auctions.LADDER, ListView.class).getItems().size() == 2);
-        assertThat(((HistoryRow) window.find(Ids.Auctions.LADDER, ListView.class).getItems().get(0)).amount()).isEqualTo("€60");
+        assertThat(((HistoryRow) window.find(Ids.Auctions.LADDER, ListView.class).getItems().get(0)).amount()).isEqualTo("60.00");
     }
 
     @Test
     void shouldOfferToBidAgainWhenOutbid() {
         openOnLamp();
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.ME, "mika", 6_000));
-        TestWindow.await("winning", () -> message().equals("Min bid is €65"));
+        TestWindow.await("winning", () -> message().equals("Min bid is 65.00"));
         TestWindow.run(() -> window.window().open(ScreenId.TIMELINE));
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 5, 3_000, Auctions.NOA, "noa", 7_000));
         TestWindow.await("the notice", () -> robot.lookup("Bid again").tryQuery().isPresent());
@@ -103,7 +103,7 @@ class AuctionsScreenTest extends AuctionsWindow {
         assertThat(window.window().front().id()).as("keys are not the notice's").isEqualTo(ScreenId.TIMELINE);
         robot.clickOn("Bid again");
         TestWindow.await("the ticket holds the minimum", () -> window.window().front().id() == ScreenId.AUCTIONS
-            && window.find(Ids.Auctions.AMOUNT, TextField.class).getText().equals("€75"));
+            && window.find(Ids.Auctions.AMOUNT, TextField.class).getText().equals("75.00"));
         robot.press(KeyCode.CONTROL, KeyCode.ENTER).release(KeyCode.ENTER, KeyCode.CONTROL);
         TestWindow.await("the keyboard is at the ticket, not at the notice", () -> house.bids.size() == 1);
         assertThat(house.bids.get(0).amountCents()).isEqualTo(7_500);
@@ -114,7 +114,7 @@ class AuctionsScreenTest extends AuctionsWindow {
         openOnLamp();
         AuctionListener lamp = house.listeners.get("lamp-1");
         lamp.onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.ME, "mika", 6_000));
-        TestWindow.await("winning", () -> message().equals("Min bid is €65"));
+        TestWindow.await("winning", () -> message().equals("Min bid is 65.00"));
         lamp.onEvent(Auctions.bid("lamp-1", 5, 3_000, Auctions.NOA, "noa", 7_000));
         TestWindow.await("the notice", () -> robot.lookup("Bid again").tryQuery().isPresent());
         lamp.onEvent(Auctions.bid("lamp-1", 6, 4_000, Auctions.ME, "mika", 8_000));

@@ -41,7 +41,7 @@ abstract class AuctionsWindow {
         open(false, Auctions.info("lamp-1", "lamp", "running", 4_000, null, 0, 60_000));
         TestWindow.await("the auction is followed", () -> house.listeners.containsKey("lamp-1"));
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 3, 1_000, Auctions.NOA, "noa", 5_000));
-        TestWindow.await("its minimum is shown", () -> message().equals("Min bid is €55"));
+        TestWindow.await("its minimum is shown", () -> message().equals("Min bid is 55.00"));
     }
 
     String message() {

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 @Tag("ci")
 class BidFormTest extends AuctionsWindow {
     private static final String TOO_LOW =
-            "Bid rejected: €60 is not enough: the price is €70 and the increment is €5; bid at least €75";
+            "Bid rejected: 60.00 is not enough: the price is 70.00 and the increment is 5.00; bid at least 75.00";
 
     private static BidResult tooLow() {
         JsonObject outcome =
@@ -53,7 +53,7 @@ class BidFormTest extends AuctionsWindow {
         type("60");
         TestWindow.await(
                 "the button says what it does",
-                () -> window.find(Ids.Auctions.BID, Button.class).getText().equals("Bid €60"));
+                () -> window.find(Ids.Auctions.BID, Button.class).getText().equals("Bid 60.00"));
         robot.doubleClickOn("#" + Ids.Auctions.BID);
         TestWindow.await("the bid is in flight", () -> message().startsWith("Sending"));
         assertThat(house.bids).extracting(FakeHouse.Bid::amountCents).containsExactly(6_000L);
@@ -61,7 +61,7 @@ class BidFormTest extends AuctionsWindow {
                 .isFalse();
 
         house.bids.get(0).answer().complete(answer(41, "accepted", 6_000, ""));
-        TestWindow.await("the answer", () -> message().equals("Your bid of €60 was accepted."));
+        TestWindow.await("the answer", () -> message().equals("Your bid of 60.00 was accepted."));
         assertThat(house.bids).hasSize(1);
     }
 
@@ -117,7 +117,7 @@ class BidFormTest extends AuctionsWindow {
         robot.clickOn("#" + Ids.Auctions.BID);
         TestWindow.await("the bid is in flight", () -> house.bids.size() == 1);
         house.bids.get(0).answer().complete(answer(41, "accepted", 6_000, ""));
-        TestWindow.await("the answer", () -> message().equals("Your bid of €60 was accepted."));
+        TestWindow.await("the answer", () -> message().equals("Your bid of 60.00 was accepted."));
         feed.market(Auctions.market(
                 feed.nowMs(), Auctions.info("lamp-1", 4711, "lamp", "running", 4_000, null, 0, 60_000)));
         TestWindow.await("an empty bid form", () -> !message().contains("accepted"));
@@ -130,7 +130,7 @@ class BidFormTest extends AuctionsWindow {
         robot.type(KeyCode.B);
         TextField amount = window.find(Ids.Auctions.AMOUNT, TextField.class);
         assertThat(TestWindow.call(amount::isFocused)).isTrue();
-        assertThat(amount.getSelectedText()).isEqualTo("€55");
+        assertThat(amount.getSelectedText()).isEqualTo("55.00");
         robot.type(KeyCode.N).type(KeyCode.B);
         assertThat(amount.getText()).isEqualTo("nb");
         assertThat(isThere(Ids.Auctions.START_FORM)).isFalse();
@@ -217,10 +217,10 @@ class BidFormTest extends AuctionsWindow {
         robot.clickOn("#" + Ids.Auctions.BID);
         TestWindow.await("the bid is in flight", () -> house.bids.size() == 1);
         house.bids.get(0).answer().completeExceptionally(new NoAnswerException("no answer within 15000 ms"));
-        TestWindow.await("what is known", () -> message().startsWith("No answer yet to your bid of €60"));
+        TestWindow.await("what is known", () -> message().startsWith("No answer yet to your bid of 60.00"));
         assertThat(window.find(Ids.Auctions.BID, Button.class).isDisabled()).isTrue();
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 7, 9_000, Auctions.ME, "mika", 6_000));
-        TestWindow.await("the late answer", () -> message().equals("Your bid of €60 was accepted."));
+        TestWindow.await("the late answer", () -> message().equals("Your bid of 60.00 was accepted."));
     }
 
     @Test
@@ -235,7 +235,7 @@ class BidFormTest extends AuctionsWindow {
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 7, 9_000, Auctions.ME, "mika", 6_000));
         TestWindow.await(
                 "a notice",
-                () -> robot.lookup("Your bid of €60 was accepted").tryQuery().isPresent());
+                () -> robot.lookup("Your bid of 60.00 was accepted").tryQuery().isPresent());
     }
 
     @Test
@@ -243,7 +243,7 @@ class BidFormTest extends AuctionsWindow {
         openOnLamp();
         type("55");
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.NOA, "noa", 6_000));
-        TestWindow.await("the message is shown", () -> message().equals("Min bid is now €65"));
+        TestWindow.await("the message is shown", () -> message().equals("Min bid is now 65.00"));
         assertThat(window.find(Ids.Auctions.AMOUNT, TextField.class).getText()).isEqualTo("55");
         assertThat(window.find(Ids.Auctions.BID, Button.class).isDisabled()).isTrue();
     }
@@ -252,7 +252,7 @@ class BidFormTest extends AuctionsWindow {
     void shouldShowTheStatusOfTheUsersBidWithoutAQuorum() {
         openOnLamp();
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.ME, "mika", 6_000));
-        TestWindow.await("winning", () -> message().equals("Min bid is €65"));
+        TestWindow.await("winning", () -> message().equals("Min bid is 65.00"));
         for (int i = 0; i < 4; i++) {
             feed.lose(Statuses.member(i, 6), DownCause.CRASHED);
         }
@@ -304,7 +304,7 @@ class BidFormTest extends AuctionsWindow {
             {"9e3", "exponent"},
             {"90000000000000.01", "too large"},
             {"1.250", "can mean"},
-            {"54.99", "Min bid is €55"}
+            {"54.99", "Min bid is 55.00"}
         }) {
             TestWindow.run(() -> amount.setText(mistake[0]));
             assertThat(TestWindow.call(this::message)).as(mistake[0]).contains(mistake[1]);

@@ -71,7 +71,7 @@ class BoardModelTest {
         model.tick(Auctions.view(2_000, Auctions.market(1_000, unreported)));
         model.tick(Auctions.view(4_000, Auctions.market(3_500, unreported)));
         assertThat(row().leftMs()).as("what the auction said last goes on").isEqualTo(48_000);
-        assertThat(model.lines().get(0).price() + ", " + model.lines().get(0).bidCount()).isEqualTo("€50, 3");
+        assertThat(model.lines().get(0).price() + ", " + model.lines().get(0).bidCount()).isEqualTo("50.00, 3");
     }
 
     @Test
@@ -107,12 +107,12 @@ class BoardModelTest {
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.NOA, "noa", 6_000));
         tick(3_000);
         assertThat(row().mine()).isEqualTo(Mine.OUTBID);
-        assertThat(model.notifications()).containsExactly(new SaleNotification("lamp-1", "", "Outbid on Banker's lamp", "noa bid €60. Min bid is now €65", true));
+        assertThat(model.notifications()).containsExactly(new SaleNotification("lamp-1", "", "Outbid on Banker's lamp", "noa bid 60.00. Min bid is now 65.00", true));
 
         listeners.get("lamp-1").onEvent(Auctions.closed("lamp-1", 5, Auctions.NOA, "noa", 6_000));
         tick(4_000);
         assertThat(row().mine()).isEqualTo(Mine.LOST);
-        assertThat(row().result()).isEqualTo("sold to noa for €60");
+        assertThat(row().result()).isEqualTo("sold to noa for 60.00");
         assertThat(model.notifications()).extracting(SaleNotification::outbid).containsExactly(false);
         assertThat(model.notifications()).as("told once").isEmpty();
     }
@@ -179,7 +179,7 @@ class BoardModelTest {
         tick(2_000);
         assertThat(row().mine()).isEqualTo(Mine.LEADING);
         model.tick(Auctions.view(3_000, Auctions.market(3_000, Auctions.info("lamp-1", "lamp", "running", 7_000, "noa", 2, 50_000))));
-        assertThat(row().leader() + " leads at " + row().price()).isEqualTo("noa leads at €70");
+        assertThat(row().leader() + " leads at " + row().price()).isEqualTo("noa leads at 70.00");
         assertThat(row().mine()).isNotEqualTo(Mine.LEADING);
 
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 2, 2_500, Auctions.NOA, "noa", 7_000));
@@ -225,7 +225,7 @@ class BoardModelTest {
         tick(2_600);
         assertThat(row().priceCents()).isEqualTo(7_000);
         assertThat(row().mine()).isEqualTo(Mine.LEADING);
-        assertThat(model.lines().get(0).price()).as("in the middle of the ring, too").isEqualTo("€70");
+        assertThat(model.lines().get(0).price()).as("in the middle of the ring, too").isEqualTo("70.00");
         assertThat(model.notifications()).isEmpty();
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 5, 1_500, Auctions.ME, "mika", 7_000));
         tick(2_700);
@@ -297,7 +297,7 @@ class BoardModelTest {
         tick(2_000);
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 2, 2_000, Auctions.NOA, "noa", 6_000));
         model.tick(Auctions.view(3_000, Auctions.market(3_000, Auctions.info("lamp-1", "lamp", "running", 7_000, "zed", 3, 50_000))));
-        assertThat(model.notifications()).extracting(SaleNotification::sentence).containsExactly("zed bid €70");
+        assertThat(model.notifications()).extracting(SaleNotification::sentence).containsExactly("zed bid 70.00");
     }
 
     @Test
@@ -359,12 +359,12 @@ class BoardModelTest {
         tick(1_000);
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 3, 1_000, Auctions.ME, "mika", 5_000));
         listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.NOA, "noa", 19_000));
-        AuctionInfo paused = anAuction("lamp-1").group(2).itemId("lamp").title("Banker's lamp").status(AuctionStatus.PAUSED).priceCents(19_000).leader("noa").bids(4).endsInMs(60_000).notice("lamp-1 is paused").copies(new AuctionInfo.Copies(1, 3, List.of("birch", "coral"), false, new UnconfirmedBids(1, 20_000L, "mika", Auctions.ME, null, "€"))).build();
+        AuctionInfo paused = anAuction("lamp-1").group(2).itemId("lamp").title("Banker's lamp").status(AuctionStatus.PAUSED).priceCents(19_000).leader("noa").bids(4).endsInMs(60_000).notice("lamp-1 is paused").copies(new AuctionInfo.Copies(1, 3, List.of("birch", "coral"), false, new UnconfirmedBids(1, 20_000L, "mika", Auctions.ME, null, ""))).build();
         model.tick(Auctions.view(5_000, Auctions.market(4_000, paused)));
 
         assertThat(row().priceCents()).isEqualTo(19_000);
         assertThat(AuctionViews.delay(model.entry("lamp-1"), Auctions.view(5_000, Auctions.market(4_000, paused))).message())
-            .startsWith("1 more bid is stored but not confirmed: €200 by you. Your bid waits for a quorum.");
+            .startsWith("1 more bid is stored but not confirmed: 200.00 by you. Your bid waits for a quorum.");
     }
 
     @Test

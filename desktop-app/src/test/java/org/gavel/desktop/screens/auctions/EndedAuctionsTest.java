@@ -30,10 +30,10 @@ class EndedAuctionsTest {
     void shouldShowSoldUnsoldAndCancelledResults() {
         assertThat(ended("{\"type\":\"closed\",\"result\":\"accepted\",\"sold\":true,\"winner\":\"" + Auctions.ME
                         + "\",\"winnerName\":\"mika\",\"priceCents\":5000}"))
-                .isEqualTo("won, sold to you for €50");
+                .isEqualTo("won, sold to you for 50.00");
         assertThat(
                         ended(
-                                "{\"type\":\"closed\",\"result\":\"accepted\",\"sold\":false,\"reason\":\"the reserve of €80 was not reached\",\"priceCents\":5000}"))
+                                "{\"type\":\"closed\",\"result\":\"accepted\",\"sold\":false,\"reason\":\"the reserve of 80.00 was not reached\",\"priceCents\":5000}"))
                 .isEqualTo("not sold, not sold: reserve not met");
         assertThat(
                         ended(
@@ -63,7 +63,7 @@ class EndedAuctionsTest {
         AuctionInfo finished = Auctions.info("lamp-1", "lamp", "finished", 5_000, "mika", 1, 0);
         model.tick(Auctions.view(60_000, Auctions.market(60_000, finished)));
         assertThat(row().mine()).isEqualTo(Mine.WON);
-        assertThat(row().result()).isEqualTo("sold to you for €50");
+        assertThat(row().result()).isEqualTo("sold to you for 50.00");
         listeners.get("lamp-1").onEvent(Auctions.closed("lamp-1", 5, Auctions.ME, "mika", 5_000));
         model.tick(Auctions.view(61_000, Auctions.market(61_000, finished)));
         assertThat(model.notifications())
@@ -117,7 +117,7 @@ class EndedAuctionsTest {
         listeners.get("lamp-1").onEnd(null);
         model.tick(Auctions.view(2_000, Auctions.market(2_000, won)));
         assertThat(model.rows()).extracting(AuctionRow::mine).containsExactly(Mine.WON, Mine.NOTHING);
-        assertThat(model.summary()).isEqualTo("You won 1 for €70 · 0 running, 2 ended");
+        assertThat(model.summary()).isEqualTo("You won 1 for 70.00 · 0 running, 2 ended");
         assertThat(model.notifications())
                 .as("an old result causes no notification")
                 .isEmpty();

@@ -35,7 +35,7 @@ class LittleRoomTest {
         TestWindow.run(() -> window.window().open(ScreenId.AUCTIONS));
         TestWindow.await("the auction is followed", () -> house.listeners.containsKey("lamp-1"));
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.ME, "mika", 6_000));
-        TestWindow.await("winning", () -> ((Label) window.window().scene().lookup("#" + Ids.Auctions.TICKET_MESSAGE)).getText().equals("Min bid is €65"));
+        TestWindow.await("winning", () -> ((Label) window.window().scene().lookup("#" + Ids.Auctions.TICKET_MESSAGE)).getText().equals("Min bid is 65.00"));
         return window;
     }
 
@@ -98,7 +98,7 @@ class LittleRoomTest {
             TestWindow.run(() -> {
                 laidOut(window).lookup("#ring-bid").lookupAll(".text").stream().filter(Text.class::isInstance).forEach(text -> words.add(((Text) text).getText()));
             });
-            assertThat(words).contains("You are winning.", "€60", "Bid €65").noneMatch(text -> text.endsWith("..."));
+            assertThat(words).contains("You are winning.", "60.00", "Bid 65.00").noneMatch(text -> text.endsWith("..."));
         }
     }
 
@@ -117,9 +117,9 @@ class LittleRoomTest {
                         showTable(window);
                     }
                     Node table = laidOut(window).lookup("#" + id);
-                    table.lookupAll(".text").stream().filter(Text.class::isInstance).map(text -> ((Text) text).getText()).filter(text -> text.startsWith("€1")).forEach(amounts::add);
+                    table.lookupAll(".text").stream().filter(Text.class::isInstance).map(text -> ((Text) text).getText()).filter(text -> text.startsWith("1,")).forEach(amounts::add);
                 });
-                assertThat(amounts).as(id).contains("€1,000,000").noneMatch(text -> text.endsWith("..."));
+                assertThat(amounts).as(id).contains("1,000,000.00").noneMatch(text -> text.endsWith("..."));
             }
         }
     }

@@ -20,7 +20,7 @@ import org.gavel.desktop.model.GroupView;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
-import org.gavel.desktop.model.items.SampleItems;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.bidform.HistoryRow;
 import org.gavel.desktop.testing.LiveWindow;
 import org.gavel.desktop.testing.TestWindow;
@@ -204,7 +204,7 @@ class LiveAuctionTest {
     }
 
     private static String amount(long cents) {
-        return SampleItems.MONEY.format(cents);
+        return MoneyFormat.PLAIN.format(cents);
     }
 
     private static String accepted(long cents) {

@@ -17,7 +17,7 @@ class RestartTest extends AuctionsWindow {
     void shouldKnowAfterARestartThatTheUserHasBid() {
         openOnLamp();
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 4, 2_000, Auctions.ME, "mika", 5_500));
-        TestWindow.await("the bid is known", () -> message().equals("Min bid is €60"));
+        TestWindow.await("the bid is known", () -> message().equals("Min bid is 60.00"));
         Preferences saved = TestWindow.call(() -> window.window().preferences().get());
         window.close();
 
@@ -30,7 +30,7 @@ class RestartTest extends AuctionsWindow {
         TestWindow.run(() -> window.window().open(ScreenId.AUCTIONS));
         TestWindow.await("the auction is followed", () -> laterHouse.listeners.containsKey("lamp-1"));
         laterHouse.listeners.get("lamp-1").onEvent(LateStartTest.snapshot());
-        TestWindow.await("the snapshot is shown", () -> message().equals("Min bid is €65"));
+        TestWindow.await("the snapshot is shown", () -> message().equals("Min bid is 65.00"));
 
         assertThat(TestWindow.call(() -> cards().items().get(0).badge())).isEqualTo(Badge.OUTBID);
         assertThat(isThere(Ids.Auctions.END)).isFalse();
@@ -51,7 +51,7 @@ class RestartTest extends AuctionsWindow {
         TestWindow.await("the older bid", () -> history.getItems().size() == 1);
         assertThat((HistoryRow) TestWindow.call(() -> history.getItems().get(0)))
                 .extracting(HistoryRow::bidder, HistoryRow::amount, HistoryRow::highest)
-                .containsExactly(HistoryRow.YOU, "€55", false);
+                .containsExactly(HistoryRow.YOU, "55.00", false);
         assertThat(isThere(Ids.Auctions.END)).isTrue();
         assertThat(TestWindow.call(() -> window.window().preferences().get().bids()))
                 .isEqualTo(older);

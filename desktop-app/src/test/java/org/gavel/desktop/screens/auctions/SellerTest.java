@@ -53,7 +53,7 @@ class SellerTest extends AuctionsWindow {
         house.listeners.get("lamp-1").onEvent(Auctions.bid("lamp-1", 5, 2_000, Auctions.NOA, "noa", 7_000));
         TestWindow.await(
                 "the next bid is shown",
-                () -> window.window().board().get().toString().contains("€70"));
+                () -> window.window().board().get().toString().contains("70.00"));
 
         assertThat(TestWindow.call(() -> window.window().board().get().toString()))
                 .doesNotContain("outbid");
@@ -79,7 +79,7 @@ class SellerTest extends AuctionsWindow {
         TestWindow.await("the new bidder follows the auction", () -> house.listeners.containsKey("lamp-1"));
         house.listeners.get("lamp-1").onEvent(openedByMe());
 
-        TestWindow.await("bids are offered", () -> message().equals("Min bid is €40"));
+        TestWindow.await("bids are offered", () -> message().equals("Min bid is 40.00"));
         assertThat(isThere(Ids.Auctions.AMOUNT)).isTrue();
         assertThat(TestWindow.call(() -> window.window().settings().bidder())).isEqualTo(new Uid(8));
     }

@@ -15,7 +15,7 @@ class StartModelTest {
     private final StartModel form = new StartModel(new ManualClock());
 
     StartModelTest() {
-        form.item(new ItemInfo("lamp", "Banker's lamp", null, 4_000, 500, null, null, null, false));
+        form.item(new ItemInfo("lamp", "Banker's lamp", null, 4_000, 500, null, null, "€", false));
     }
 
     @Test

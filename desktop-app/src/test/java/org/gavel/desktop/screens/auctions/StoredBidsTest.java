@@ -44,7 +44,7 @@ class StoredBidsTest {
     }
 
     private void pauseWithBidOf(String name, String id) {
-        UnconfirmedBids stored = new UnconfirmedBids(1, 6_000L, name, id, null, "€");
+        UnconfirmedBids stored = new UnconfirmedBids(1, 6_000L, name, id, null, "");
         show(
                 5_000,
                 anAuction(LAMP)
@@ -69,7 +69,7 @@ class StoredBidsTest {
 
         assertThat(board.rows().get(0).mine()).isEqualTo(Mine.UNKNOWN);
         assertThat(form.question().risk())
-                .isEqualTo("If your bid of €50 is still the highest, this raises your own bid.");
+                .isEqualTo("If your bid of 50.00 is still the highest, this raises your own bid.");
     }
 
     @Test
@@ -80,7 +80,7 @@ class StoredBidsTest {
         form.answerQuestion(true);
         form.unanswered();
 
-        assertThat(form.message()).startsWith("Your bid of €60 is waiting, so don't repeat it. ");
+        assertThat(form.message()).startsWith("Your bid of 60.00 is waiting, so don't repeat it. ");
         assertThat(form.message().split("\\. ")).hasSizeLessThanOrEqualTo(3);
     }
 
@@ -97,7 +97,7 @@ class StoredBidsTest {
 
         assertThat(board.notifications())
                 .extracting(SaleNotification::sentence)
-                .containsExactly("The bid of €60 by noa was stored but never accepted, so it does not count.");
+                .containsExactly("The bid of 60.00 by noa was stored but never accepted, so it does not count.");
     }
 
     @Test
@@ -109,7 +109,7 @@ class StoredBidsTest {
 
         assertThat(board.notifications())
                 .extracting(SaleNotification::sentence)
-                .containsExactly("The bid of €60 by noa was stored but never accepted, so it does not count.");
+                .containsExactly("The bid of 60.00 by noa was stored but never accepted, so it does not count.");
     }
 
     @Test

@@ -175,8 +175,15 @@ class LearnScreenTest {
             });
 
             assertThat(TestWindow.call(() -> String.join("\n", texts(scene, ".message-lanes .label"))))
-                    .contains("€100", "€110", "€120")
+                    .contains("100.00", "110.00", "120.00")
                     .doesNotContain("not shown");
+            assertThat(TestWindow.call(() -> {
+                        scene.getRoot().applyCss();
+                        scene.getRoot().layout();
+                        return texts(scene, ".diagram-cell .text");
+                    }))
+                    .contains("#6 Ada 100.00", "#7 Ada 110.00", "#8 Ada 120.00")
+                    .noneMatch(text -> text.endsWith("..."));
         }
     }
 

@@ -170,7 +170,7 @@ class LessonClaimsTest {
                 .filteredOn(node -> node.beat() > 0)
                 .hasSize(1);
         assertThat(lesson.page(3).drawnAs(Kind.AUCTIONEER)).hasSize(1);
-        assertThat(lesson.page(3).text()).contains("The price is €140, and Ada is winning");
+        assertThat(lesson.page(3).text()).contains("The price is 140.00, and Ada is winning");
     }
 
     // ---------------------------------------------------------------- claims about the logs
@@ -178,11 +178,11 @@ class LessonClaimsTest {
     private static void bidNeedsTwoAcceptors(PlayedLesson lesson) {
         assertThat(lesson.predictions().get(0).outcome()).isEqualTo("No, she has to wait");
         assertThat(rows(lesson.page(2).diagram(), 0))
-                .filteredOn(row -> row.cells().equals(List.of(new Cell("Ada €120", Tone.WAITING))))
+                .filteredOn(row -> row.cells().equals(List.of(new Cell("Ada 120.00", Tone.WAITING))))
                 .extracting(Row::note)
                 .containsExactly("auctioneer", "voter");
-        assertThat(lesson.page(3).text()).contains("The price is €120, and Ada is winning");
-        assertThat(auctioneersLog(lesson.page(3))).containsExactly(new Cell("Ada €120", Tone.DONE));
+        assertThat(lesson.page(3).text()).contains("The price is 120.00, and Ada is winning");
+        assertThat(auctioneersLog(lesson.page(3))).containsExactly(new Cell("Ada 120.00", Tone.DONE));
     }
 
     private static void winnerCopiesTheBid(PlayedLesson lesson) {
@@ -195,12 +195,12 @@ class LessonClaimsTest {
         assertThat(lesson.page(3).text()).contains(winner + " copied the bid");
         assertThat(lesson.page(3).captions())
                 .containsSubsequence("Its own log lacks Ben's bid", winner + " copies Ben's bid", "takes over");
-        assertThat(auctioneersLog(lesson.page(3))).contains(new Cell("Ben €130", Tone.DONE));
+        assertThat(auctioneersLog(lesson.page(3))).contains(new Cell("Ben 130.00", Tone.DONE));
     }
 
     private static void bidCountsOnce(PlayedLesson lesson) {
         assertThat(lesson.page(2).text()).contains("It was 1 bid");
-        assertThat(auctioneersLog(lesson.page(2))).containsExactly(new Cell("Ada €150", Tone.DONE));
+        assertThat(auctioneersLog(lesson.page(2))).containsExactly(new Cell("Ada 150.00", Tone.DONE));
     }
 
     private static List<Cell> auctioneersLog(Page page) {
@@ -245,7 +245,7 @@ class LessonClaimsTest {
         assertThat(rows(page.diagram(), 0)).allMatch(row -> row.cells().isEmpty());
         assertThat(rows(page.diagram(), 1)).allSatisfy(row -> assertThat(row.cells())
                 .extracting(cell -> cell.text().split(" ")[2])
-                .containsExactly("€100", "€110", "€120"));
+                .containsExactly("100.00", "110.00", "120.00"));
     }
 
     private static void successorCompletesTheMulticast(Page page) {

@@ -132,13 +132,13 @@ class StepExercisesTest {
         assertThat(auction.holdersOf(BID_CENTS)).containsExactly(holder);
         List<DrawnCell> cells = TestWindow.call(this::cells);
         DrawnCell stale = cells.stream()
-                .filter(cell -> cell.node().equals(holder) && cell.text().equals("€55"))
+                .filter(cell -> cell.node().equals(holder) && cell.text().equals("55.00"))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(cells));
         assertThat(stale.epoch()).isEqualTo(1);
         assertThat(cells).contains(new DrawnCell(followers.get(2).name(), stale.index(), 2, "no-op"));
         assertThat(text("vote-reason"))
-                .startsWith("Entry " + stale.index() + " differs: " + holder + "'s €55 is from epoch 1.");
+                .startsWith("Entry " + stale.index() + " differs: " + holder + "'s 55.00 is from epoch 1.");
         select("Prepare.*, on hold");
         press("flight-hold", KeyCode.H);
         stepUntil("overwrote the bid");

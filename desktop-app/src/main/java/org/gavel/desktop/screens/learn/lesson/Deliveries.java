@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.gavel.desktop.model.items.SampleItems;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.node.verification.simulation.OperationObserver;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.EventKind;
@@ -19,7 +19,7 @@ final class Deliveries implements OperationObserver {
         }
 
         String label() {
-            return "#" + number + " " + bidder + " " + SampleItems.MONEY.format(cents);
+            return "#" + number + " " + bidder + " " + MoneyFormat.PLAIN.format(cents);
         }
     }
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.gavel.desktop.model.items.SampleItems;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.learn.lesson.Deliveries.Ordered;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Cell;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Lane;
@@ -138,7 +138,7 @@ final class DeliveryDiagram implements DiagramSource {
                 arrows.add(
                         bid.bidder(),
                         sequencer,
-                        bid.bidder() + " bids " + SampleItems.MONEY.format(bid.cents()),
+                        bid.bidder() + " bids " + MoneyFormat.PLAIN.format(bid.cents()),
                         false);
                 caption = bid.phrase() + " reaches the auctioneer and gets the number #" + bid.index()
                         + ". Not even its sender delivers it yet.";

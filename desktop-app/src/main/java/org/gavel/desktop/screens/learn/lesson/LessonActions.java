@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.gavel.desktop.feed.ShortIds;
-import org.gavel.desktop.model.items.SampleItems;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.node.text.Spelling;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.auction.AuctionPhase;
@@ -452,7 +452,7 @@ final class LessonActions {
         long cents = Money.parse(amount);
         String bidder = Optional.ofNullable(name).orElse(BIDDER);
         return once(
-                bidder + " bid " + SampleItems.MONEY.format(cents) + ".",
+                bidder + " bid " + MoneyFormat.PLAIN.format(cents) + ".",
                 cluster -> cluster.bid(cluster.bidder(bidder), cents));
     }
 }

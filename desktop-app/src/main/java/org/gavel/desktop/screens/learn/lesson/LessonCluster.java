@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.feed.ShortIds;
-import org.gavel.desktop.model.items.SampleItems;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
@@ -52,7 +52,7 @@ final class LessonCluster implements ElectionAccount.Names {
 
         /** Describes the outcome, as in "Ada's bid of 120.00 was accepted". */
         String sentence() {
-            String bid = bidder.name() + "'s bid of " + SampleItems.MONEY.format(cents);
+            String bid = bidder.name() + "'s bid of " + MoneyFormat.PLAIN.format(cents);
             if (!answer.isDone() || answer.isCompletedExceptionally()) {
                 return bid + " has not been answered";
             }

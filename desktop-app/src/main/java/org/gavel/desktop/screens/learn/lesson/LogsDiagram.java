@@ -6,7 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.gavel.desktop.model.items.SampleItems;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Cell;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Row;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Table;
@@ -91,7 +91,7 @@ final class LogsDiagram implements DiagramSource {
         List<Cell> cells = new ArrayList<>();
         for (LoggedBid bid : replica.bids()) {
             cells.add(new Cell(
-                    bid.bidder() + " " + SampleItems.MONEY.format(bid.cents()),
+                    bid.bidder() + " " + MoneyFormat.PLAIN.format(bid.cents()),
                     committed.contains(bid) ? Tone.DONE : Tone.WAITING));
         }
         committed.stream()

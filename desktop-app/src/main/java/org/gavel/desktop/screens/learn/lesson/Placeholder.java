@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.gavel.desktop.model.items.SampleItems;
+import org.gavel.desktop.model.items.MoneyFormat;
 
 /** Fills in the placeholders in braces from the running lesson. */
 final class Placeholder {
@@ -19,7 +19,7 @@ final class Placeholder {
             "the price",
                     cluster -> cluster.auction()
                             .map(state ->
-                                    SampleItems.MONEY.format(state.standing().priceCents()))
+                                    MoneyFormat.PLAIN.format(state.standing().priceCents()))
                             .orElse("unknown"),
             "the highest bidder",
                     cluster -> cluster.auction()

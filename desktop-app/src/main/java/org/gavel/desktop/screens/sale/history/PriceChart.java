@@ -15,7 +15,8 @@ import org.gavel.desktop.ui.TimeOfDay;
 
 /** The price over the time of day, as steps: it stands until the next bid. */
 public final class PriceChart extends Pane {
-    private static final double LEFT = 56;
+    private static final double MARGIN_MIN = 56;
+    private static final double LABEL_GAP = 8;
     private static final double BOTTOM = 20;
     private static final double TOP = 8;
     private static final double RIGHT = 8;
@@ -29,6 +30,7 @@ public final class PriceChart extends Pane {
     private List<PriceStep> steps = List.of();
     private long untilMs;
     private MoneyFormat money = MoneyFormat.PLAIN;
+    private double margin = MARGIN_MIN;
 
     public PriceChart() {
         super();
@@ -65,10 +67,14 @@ public final class PriceChart extends Pane {
             label.setVisible(any);
         }
         path.getElements().clear();
-        double width = getWidth() - LEFT - RIGHT;
+        if (any) {
+            highest.setText(money.format(steps.get(steps.size() - 1).priceCents()));
+            margin = Math.max(MARGIN_MIN, highest.prefWidth(-1) + LABEL_GAP);
+        }
+        double width = getWidth() - margin - RIGHT;
         double height = getHeight() - TOP - BOTTOM;
-        floor.setStartX(LEFT);
-        floor.setEndX(LEFT + width);
+        floor.setStartX(margin);
+        floor.setEndX(margin + width);
         floor.setStartY(TOP + height);
         floor.setEndY(TOP + height);
         if (any && width > 0 && height > 0) {
@@ -87,27 +93,27 @@ public final class PriceChart extends Pane {
         List<PathElement> elements = path.getElements();
         double y = TOP + height;
         for (PriceStep step : steps) {
-            double x = LEFT + (step.timeMs() - from) * perMs;
+            double x = margin + (step.timeMs() - from) * perMs;
             double next = TOP + height - (step.priceCents() - low) * perCent;
             elements.add(elements.isEmpty() ? new MoveTo(x, next) : new LineTo(x, y));
             elements.add(new LineTo(x, next));
             y = next;
         }
-        elements.add(new LineTo(LEFT + width, y));
-        place(highest, money.format(high), true, high > low ? TOP : TOP + height);
+        elements.add(new LineTo(margin + width, y));
+        place(highest, highest.getText(), true, high > low ? TOP : TOP + height);
         lowest.setVisible(high > low);
         place(lowest, money.format(low), true, TOP + height);
-        place(begin, TimeOfDay.toTheSecond(from), false, LEFT);
-        place(end, TimeOfDay.toTheSecond(until), false, LEFT + width);
+        place(begin, TimeOfDay.toTheSecond(from), false, margin);
+        place(end, TimeOfDay.toTheSecond(until), false, margin + width);
     }
 
-    private static void place(Label label, String text, boolean left, double at) {
+    private void place(Label label, String text, boolean left, double at) {
         label.setText(text);
         label.autosize();
         if (left) {
-            label.relocate(Math.max(0, LEFT - 8 - label.getWidth()), Math.max(0, at - label.getHeight() / 2));
+            label.relocate(Math.max(0, margin - LABEL_GAP - label.getWidth()), Math.max(0, at - label.getHeight() / 2));
         } else {
-            double middle = at - (at > LEFT ? label.getWidth() : 0);
+            double middle = at - (at > margin ? label.getWidth() : 0);
             label.relocate(middle, label.getParent().getLayoutBounds().getHeight() - label.getHeight());
         }
     }
