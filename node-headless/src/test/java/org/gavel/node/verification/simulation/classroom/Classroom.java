@@ -76,6 +76,7 @@ final class Classroom {
         }
         world.nodes().forEach(this::slowDown);
         world.onStart(this::slowDown);
+        keeper.countElections();
         if (incident != Incident.ALL_START_AT_ONCE) {
             // The seed alone says where the incident falls between two heartbeats, so that releases can be compared.
             long heartbeatMs = world.settings().heartbeatMs();

@@ -6,6 +6,8 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 
 /** A row of the scoreboard: something that a class does. A closed or unplugged laptop sends no crash hint. */
 enum Incident {
+    /** No node fails. A starved class has just become slow, and has not measured that yet. */
+    NOTHING(0, room -> {}),
     MANAGER_AND_NOMINEE_KILLED(2, room -> {
         room.onNextNomination(SimulatedNode::kill);
         room.manager().kill();

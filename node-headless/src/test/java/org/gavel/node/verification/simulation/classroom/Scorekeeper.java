@@ -46,17 +46,21 @@ final class Scorekeeper {
         auctionId = id;
     }
 
-    void begin() {
-        forgetLeaderlessTime();
-        forgetWaits();
-        failedRequests = 0;
-        world.network().onSend(sent -> world.nodeOn(sent.from()) != null, sent -> datagrams++);
+    /** Begins before the incident, because a needless election in that time would give the needed one a head start. */
+    void countElections() {
         world.traces(event -> {
             // The bootstrap election has no epochs of its own.
             if (event.protocol().equals("election") && event.group() != Links.NODE_GROUP) {
                 onElectionStep(event);
             }
         });
+    }
+
+    void begin() {
+        forgetLeaderlessTime();
+        forgetWaits();
+        failedRequests = 0;
+        world.network().onSend(sent -> world.nodeOn(sent.from()) != null, sent -> datagrams++);
         world.in(SAMPLE_MS, this::sample);
     }
 
