@@ -11,7 +11,7 @@ import org.gavel.protocol.wire.WireType;
 import org.gavel.protocol.wire.WireTypes;
 
 /** Counts datagrams by the type of their first message. A broadcast is one datagram. */
-final class DatagramCount {
+public final class DatagramCount {
     private static final int FLAGS_AT = 3;
     private static final int FRAGMENT_OFFSET_AT = DatagramHeader.BYTES + 2 * Integer.BYTES;
     private static final int FRAGMENT_TYPE_AT = FRAGMENT_OFFSET_AT + Integer.BYTES;
@@ -36,6 +36,13 @@ final class DatagramCount {
         byType.forEach((type, count) -> each.put(type, count / members));
         each.values().removeIf(count -> count == 0);
         return each;
+    }
+
+    /** Returns true if this is no fragment, and its first message has this type. */
+    public static boolean beginsWith(Sent sent, WireType type) {
+        return sent.length() > TYPE_AT
+                && (sent.datagram()[FLAGS_AT] & DatagramHeader.FRAGMENT) == 0
+                && WireTypes.ofCode(sent.datagram()[TYPE_AT]) == type;
     }
 
     private String typeOf(Sent sent) {

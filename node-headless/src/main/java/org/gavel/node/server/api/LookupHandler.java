@@ -38,6 +38,9 @@ public final class LookupHandler {
     /** A member without a working manager answers every so many copies of a lookup itself. */
     private static final int COPIES_PER_OWN_ANSWER = 4;
 
+    /** In a larger ring, the members together would bury a busy manager under the copies of one search. */
+    private static final int FORWARDERS_AT_ONCE_MAX = 16;
+
     /** The state of an auction, as a lookup reply reports it. */
     private enum State implements Worded {
         UNKNOWN,
@@ -125,8 +128,8 @@ public final class LookupHandler {
                 && !context.isSelf(listed)
                 && health.isReachable(listed)
                 && !replicas.isWaitingWithout(auction, listed)) {
-            context.detector()
-                    .hint(listed.peer(), FailureCause.CLIENT_WAITING); // The lookup may not reach its followers.
+            // The lookup may not reach its followers. Witnesses that probed at once would slow a busy auctioneer down.
+            context.detector().check(listed, FailureCause.CLIENT_WAITING);
             return new Location(over ? State.FINISHED : State.RUNNING, group, listed, null);
         }
         return replicas.pauseOf(auction)
@@ -270,7 +273,8 @@ public final class LookupHandler {
         long slowdown = context.detector().patienceMs(manager)
                 / context.settings().waits().basePatienceMs();
         long pauseMs = context.detector().repeatPauseMs(manager.peer());
-        if (!context.health().isSuspected(manager)
+        if ((needsManager || members <= FORWARDERS_AT_ONCE_MAX)
+                && !context.health().isSuspected(manager)
                 && budget.take(lookup.requestId(), members, slowdown, pauseMs, nowMs)) {
             context.links()
                     .sendUnreliable(

@@ -534,10 +534,15 @@ public abstract class LeaderElection {
             } else if (group.role() == GroupStatus.Role.CANDIDATE) {
                 return; // This node's own failover is still making progress, or its own timeout would have ended it.
             } else if (!isJoining() && !standsBack() && (lcr.isRunning() || !preVote.isWaiting())) {
-                preVote.request(() -> {
+                Runnable attempt = () -> {
                     installRing();
                     retry.run();
-                });
+                };
+                if (lcr.isRunning()) {
+                    preVote.request(attempt);
+                } else {
+                    preVote.requestAfterSilence(attempt);
+                }
             }
         }
 

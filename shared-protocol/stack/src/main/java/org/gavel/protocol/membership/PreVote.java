@@ -69,6 +69,9 @@ final class PreVote {
     /** Whether too few voters have answered for a quorum, which has been reported. */
     private boolean wasCutOff;
 
+    /** Whether the voters may have only just returned, so that the last leader gets one round to return too. */
+    private boolean awaitsLeader;
+
     /** The first candidate that this node has let start, or null, and until when its token may still arrive. */
     private NodeRef starter;
 
@@ -84,11 +87,21 @@ final class PreVote {
 
     /** Runs the action once a quorum agrees. It takes the place of one that is waiting. */
     void request(Runnable action) {
+        request(action, false);
+    }
+
+    /** Does the same when nobody has started an election in time, which usually means that the network was down. */
+    void requestAfterSilence(Runnable action) {
+        request(action, true);
+    }
+
+    private void request(Runnable action, boolean isAfterSilence) {
         waiting = action;
         if (poll == null) {
             poll = new Poll(this::ask, ASKED_PER_AGREEMENT);
             nonce = context.randomId();
             wasCutOff = false;
+            awaitsLeader = isAfterSilence;
             answered.clear();
             useShortRounds();
             awaitTurn();
@@ -110,6 +123,7 @@ final class PreVote {
     private void onTimer(Timer timer) {
         if (timer == Timer.LEADER) {
             wasCutOff = false;
+            awaitsLeader = false;
             passIfGranted();
         } else if (timer == Timer.TURN && expectsToken()) {
             timers.set(Timer.TURN, tokenDueMs - context.host().nowMs());
@@ -172,6 +186,7 @@ final class PreVote {
         boolean isStuck = !isProgress && pauseMs >= Math.min(heartbeatMs, 4 * shortestMs);
         if (isStuck && !wasCutOff && !election.isLeading() && !group.isQuorumWith(answered)) {
             wasCutOff = true;
+            awaitsLeader = true;
             group.declineTakeOver("no majority of the voters answers, so no election is started");
         }
     }
@@ -209,8 +224,7 @@ final class PreVote {
         if (!isWaiting() || !group.isQuorumWith(poll.agreeing())) {
             return false;
         }
-        if (wasCutOff && mayLeaderReturn()) {
-            // The voters have only just returned, so the leader gets one round to return too.
+        if (awaitsLeader && mayLeaderReturn()) {
             if (!timers.isRunning(Timer.LEADER)) {
                 ask(election.member(group.leader()));
                 timers.set(Timer.LEADER, election.waits().preVoteMs());

@@ -2,17 +2,24 @@ package org.gavel.node.verification.simulation.classroom;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import org.gavel.node.server.DatagramCount;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.host.simulation.SimulatedHost;
+import org.gavel.protocol.link.Links;
+import org.gavel.protocol.wire.MessageType;
 import org.gavel.testing.TestProfile;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays a few seeds of the scoreboard's hardest cells, with thirty nodes. */
 class ClassOnWifiTest {
@@ -45,6 +52,40 @@ class ClassOnWifiTest {
 
         assertThat(scores)
                 .allSatisfy(score -> assertThat(score.needlessElections()).isZero());
+    }
+
+    /** Every member hears the bidder's search, and could forward it to the manager or probe the auctioneer. */
+    @Test
+    void shouldKeepTheLeadersOfAClassThatBecomesStarved() {
+        assertThat(Scoreboard.play(Incident.NOTHING, Conditions.starved(30), FIRST_SEED, SEEDS))
+                .allSatisfy(score -> {
+                    assertThat(score.needlessElections()).isZero();
+                    assertThat(score.waitMs()).isBetween(1L, 1_000L);
+                });
+    }
+
+    /** The network returns just as a member that is no candidate begins its pre-vote, and reaches the manager last. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void shouldGiveTheManagerARoundToReturnAfterAnOutage(long seed) {
+        Classroom room = new Classroom(Conditions.onWifi(10, 0), seed);
+        room.prepare();
+        World world = room.world();
+        SimulatedHost manager = room.manager().host();
+        SimulatedHost asker = room.auctioneer().host();
+        AtomicLong returnMs = new AtomicLong(Long.MAX_VALUE / 2);
+        world.network()
+                .cutWhen((from, to) -> world.nowMs() < returnMs.get() + (from == manager || to == manager ? 20 : 0));
+        world.network()
+                .onSend(
+                        sent -> sent.from() == asker && DatagramCount.beginsWith(sent, MessageType.PRE_VOTE),
+                        sent -> returnMs.accumulateAndGet(world.nowMs(), Math::min));
+        List<String> steps = new ArrayList<>();
+        world.traces(event -> steps.add(event.group() == Links.RING_GROUP ? event.kind() : ""));
+
+        room.run(20_000);
+
+        assertThat(steps).contains("follows").doesNotContain("nominated");
     }
 
     @Test

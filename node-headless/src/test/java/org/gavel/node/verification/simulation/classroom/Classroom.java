@@ -94,7 +94,8 @@ final class Classroom {
         return keeper.score(incident.electionsNeeded());
     }
 
-    private void prepare() {
+    /** Starts the nodes, the auction and its bidder. */
+    void prepare() {
         startNodes();
         require("one ring", world::isSettled);
         Uid highest = world.nodes().stream()
