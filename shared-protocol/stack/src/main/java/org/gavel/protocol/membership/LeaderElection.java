@@ -36,6 +36,9 @@ public abstract class LeaderElection {
     /** After this many failed elections in a row, nodes that should rather not lead are candidates too. */
     private static final int FAILURES_MAX = 2;
 
+    /** A node that has been nominated in vain this often stands back, however many voters it seems to reach. */
+    private static final int NOMINATIONS_MAX = 2;
+
     /** Each suspected successor makes a member probe this many more. */
     private static final int PROBED_BEHIND_SUSPECT = 4;
 
@@ -60,7 +63,9 @@ public abstract class LeaderElection {
     private boolean wasLeaderQuiet;
     private boolean isLeaderPaused;
     private boolean isNominated;
-    /** Until then, this node takes part in elections only if it reaches a quorum without detours. */
+    /** How often this node has been nominated in vain since the group last had a leader. */
+    private int failedNominations;
+    /** Until then, this node may have to leave elections to the others. */
     private long standsBackUntilMs = Long.MIN_VALUE;
     /** Receives the start of each election in the place of the pre-vote, or is null. */
     private Consumer<Runnable> insteadOfPreVote;
@@ -294,6 +299,7 @@ public abstract class LeaderElection {
         leader = uid;
         isLeaderPaused = false;
         isNominated = false;
+        failedNominations = 0;
         last = new LastLeader(context, uid, epoch);
         lastLedMs = context.host().nowMs();
         elected = uid;
@@ -335,6 +341,7 @@ public abstract class LeaderElection {
     public final void onTakeOverFailed() {
         if (isNominated) {
             isNominated = false;
+            failedNominations++;
             standBack();
         }
         lcr.onNoQuorum();
@@ -421,10 +428,12 @@ public abstract class LeaderElection {
 
     /**
      * A half-connected node that has failed to take over, or to pass a token on, lets the others try. It would win
-     * every election, or lose the winner's token in each.
+     * every election, or lose the winner's token in each. A bad signal causes no detours, so it shows only in repeated
+     * failures.
      */
     private boolean standsBack() {
-        return context.host().nowMs() < standsBackUntilMs && !isQuorum(context.links()::isDirect);
+        return context.host().nowMs() < standsBackUntilMs
+                && (failedNominations >= NOMINATIONS_MAX || !isQuorum(context.links()::isDirect));
     }
 
     private void standBack() {

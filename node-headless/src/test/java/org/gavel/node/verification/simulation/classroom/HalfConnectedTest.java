@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
+import org.gavel.node.server.DatagramCount;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.wire.MessageType;
 import org.gavel.testing.TestProfile;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,6 +80,25 @@ class HalfConnectedTest {
 
         assertThat(world.runUntil(() -> world.manager() != null, 6_000)).isTrue();
         assertThat(count("take-over-failed", nominee.uid())).isPositive();
+    }
+
+    /** Only its requests for promises are lost, so it sees no reason for a detour, and its token always returns. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldStandBackAfterTwoFailoversHaveFailedOverDirectLinks(long seed) {
+        settle(0, seed);
+        SimulatedNode nominee = room.idleNodesByFallingId().get(0);
+        AtomicBoolean isPrepare = new AtomicBoolean();
+        world.network()
+                .onSend(
+                        sent -> sent.from() == nominee.host(),
+                        sent -> isPrepare.set(DatagramCount.beginsWith(sent, MessageType.PREPARE)));
+        world.network().cutWhen((from, to) -> from == nominee.host() && isPrepare.get());
+
+        room.manager().kill();
+
+        assertThat(world.runUntil(() -> world.manager() != null, 15_000)).isTrue();
+        assertThat(count("nominated", nominee.uid())).isEqualTo(2);
     }
 
     /** The voters that it still reaches must all hear that it has no quorum, or they would defend it. */
