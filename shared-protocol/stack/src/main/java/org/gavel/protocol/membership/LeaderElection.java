@@ -62,8 +62,8 @@ public abstract class LeaderElection {
     private LastLeader last;
     private boolean wasLeaderQuiet;
     private boolean isLeaderPaused;
-    private boolean isNominated;
-    /** How often this node has been nominated in vain since the group last had a leader. */
+    private boolean isAskingForPromises;
+    /** How often this node has asked for promises in vain since the group last had a leader. */
     private int failedNominations;
     /** Until then, this node may have to leave elections to the others. */
     private long standsBackUntilMs = Long.MIN_VALUE;
@@ -298,7 +298,7 @@ public abstract class LeaderElection {
         succession.onLeader(last, last.cause(lastLedMs));
         leader = uid;
         isLeaderPaused = false;
-        isNominated = false;
+        isAskingForPromises = false;
         failedNominations = 0;
         last = new LastLeader(context, uid, epoch);
         lastLedMs = context.host().nowMs();
@@ -339,8 +339,8 @@ public abstract class LeaderElection {
 
     /** Handles a failover for which this node has found no quorum. */
     public final void onTakeOverFailed() {
-        if (isNominated) {
-            isNominated = false;
+        if (isAskingForPromises) {
+            isAskingForPromises = false;
             failedNominations++;
             standBack();
         }
@@ -431,7 +431,7 @@ public abstract class LeaderElection {
      * every election, or lose the winner's token in each. A bad signal causes no detours, so it shows only in repeated
      * failures.
      */
-    private boolean standsBack() {
+    final boolean standsBack() {
         return context.host().nowMs() < standsBackUntilMs
                 && (failedNominations >= NOMINATIONS_MAX || !isQuorum(context.links()::isDirect));
     }
@@ -490,12 +490,12 @@ public abstract class LeaderElection {
     private final class Nominations implements ElectionListener {
         @Override
         public void onNominated(long epoch) {
-            isNominated = true;
             succession.onNominated(lcr.result());
             // A race between two elections leaves a gap of one, and a failover may begin a new generation.
             long highest = group.highestEpoch();
             boolean isFarBehind = epoch + 1 < highest && !EpochGeneration.isHigher(highest, epoch);
             group.takeOver(epoch);
+            isAskingForPromises = group.role() == GroupStatus.Role.CANDIDATE;
             if (isFarBehind) {
                 context.host().atEndOfPass(this::skipPromisedEpochs);
             }

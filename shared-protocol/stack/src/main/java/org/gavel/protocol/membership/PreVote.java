@@ -242,7 +242,8 @@ final class PreVote {
     }
 
     /**
-     * Tokens do not pass between different views, so a candidate with a newer view refuses, and asks in turn.
+     * Tokens do not pass between different views, so a candidate with a newer view refuses, and asks in turn, unless it
+     * stands back.
      *
      * <p>A follower defends only a leader that has a quorum. It still refuses the first round, because the asker may be
      * the very voter for which that leader has been waiting.
@@ -263,7 +264,7 @@ final class PreVote {
             context.detector().hint(leader.peer(), FailureCause.ELECTION_REQUESTED);
         }
         ElectionStatus own = election.status();
-        boolean isAhead = own.candidate() && own.view().isNewerThan(question.view());
+        boolean isAhead = own.candidate() && !election.standsBack() && own.view().isNewerThan(question.view());
         boolean isGranted = givesUpLeader || !leads && !follows && !isAhead;
         send.accept(
                 asker, new Message.PreVoteReply(question.nonce(), isGranted, leads ? group.epoch() : 0, group.logId()));
