@@ -48,7 +48,7 @@ class WindowsIT {
             cluster.awaitSettled(4);
             try (OneLotSale sale = new OneLotSale(cluster)) {
                 sale.awaitMoreBids(BIDS);
-                // The best log wins an election, and the ID decides only among equal logs.
+                // The highest ID wins, unless it is still catching up and answers its token too late.
                 sale.withoutBids(() -> {
                     awaitEqualLogs(cluster);
                     cluster.process(cluster.awaitRole("active")).kill();

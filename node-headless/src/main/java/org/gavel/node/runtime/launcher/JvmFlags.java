@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The JVM options of each kind of process, and the rules by which they give way to the user's own. The rules that every
@@ -169,7 +170,7 @@ public final class JvmFlags {
         List<String> flags = new ArrayList<>();
         for (String variable : VARIABLES) {
             if (environment.containsKey(variable)) {
-                flags.addAll(List.of(environment.get(variable).strip().split("\\s+")));
+                options(environment.get(variable)).map(JvmFlags::unquoted).forEach(flags::add);
             }
         }
         return flags;
@@ -183,17 +184,22 @@ public final class JvmFlags {
     static void removeConflicts(Map<String, String> environment, List<String> wanted) {
         for (String variable : VARIABLES) {
             if (environment.containsKey(variable)) {
-                String kept = Pattern.compile(OPTION)
-                        .matcher(environment.remove(variable))
-                        .results()
-                        .map(MatchResult::group)
-                        .filter(option -> !conflicts(option.replaceAll("[\"']", ""), wanted))
+                String kept = options(environment.remove(variable))
+                        .filter(option -> !conflicts(unquoted(option), wanted))
                         .collect(Collectors.joining(" "));
                 if (!kept.isEmpty()) {
                     environment.put(variable, kept);
                 }
             }
         }
+    }
+
+    private static Stream<String> options(String variable) {
+        return Pattern.compile(OPTION).matcher(variable).results().map(MatchResult::group);
+    }
+
+    private static String unquoted(String option) {
+        return option.replaceAll("[\"']", "");
     }
 
     private static boolean conflicts(String flag, List<String> wanted) {

@@ -101,8 +101,10 @@ final class Demo implements AutoCloseable {
             throw DemoWaits.timeout("the auction ended and every bid was answered");
         }
         bidders.forEach(Bidder::stop);
-        awaitIdle();
         Verdict verdict = ledger.verdict();
+        if (verdict.holds()) {
+            awaitIdle(); // Its timeout must not hide a failed check.
+        }
         report.verdict(verdict, auction.auctionId(), takeOvers, sinceStartMs());
         return verdict.holds();
     }

@@ -127,6 +127,8 @@ class JvmLauncherTest {
     void shouldFindTheOptionsThatANewProcessInherits() {
         assertThat(JvmFlags.inherited(Map.of("JAVA_TOOL_OPTIONS", "-Dx=y  -XX:+UseG1GC", "PATH", "/bin")))
                 .containsExactly("-Dx=y", "-XX:+UseG1GC");
+        assertThat(JvmFlags.inherited(Map.of("JDK_JAVA_OPTIONS", "\"-XX:+UseG1GC\" -Dx='y z'")))
+                .containsExactly("-XX:+UseG1GC", "-Dx=y z");
         assertThat(JvmFlags.inherited(Map.of())).isEmpty();
     }
 
