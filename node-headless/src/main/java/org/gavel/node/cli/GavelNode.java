@@ -194,8 +194,8 @@ public final class GavelNode {
         line.setExecutionExceptionHandler((failure, itself, parsed) -> {
             int exitCode = onFailure(context, failure, parsed);
             OptionSpec event = itself.getCommandSpec().findOption("--event");
-            if (settings != null && failure instanceof NoClusterException && event != null && event.getValue() == null) {
-                EventCommands.suggestEvents(context).ifPresent(context.lines()::err);
+            if (settings != null && failure instanceof NoClusterException && event != null) {
+                EventCommands.advice(context, event.getValue()).ifPresent(context.lines()::err);
             }
             return exitCode;
         });

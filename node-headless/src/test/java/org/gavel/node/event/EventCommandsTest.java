@@ -68,7 +68,9 @@ class EventCommandsTest {
         };
 
         assertThat(program.run("status", "--event", "Fair")).isEqualTo(3);
-        assertThat(program.err).noneMatch(line -> line.contains("add --event"));
+        assertThat(program.err)
+                .noneMatch(line -> line.contains("add --event"))
+                .contains("the event is stopped; 'gavel-node event resume fair-abcd' starts it");
         assertThat(program.run("status")).isEqualTo(3);
 
         assertThat(program.err).contains("to use an event of this computer, add --event fair-abcd for 'Fair'");

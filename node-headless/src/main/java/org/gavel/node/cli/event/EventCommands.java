@@ -6,6 +6,8 @@ import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.sale.EditLotCommand;
 import org.gavel.node.event.EventException;
+import org.gavel.node.event.EventFolder;
+import org.gavel.node.event.SavedEvent;
 import org.gavel.node.event.SavedEvents;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.client.NoClusterException;
@@ -51,16 +53,30 @@ public final class EventCommands {
                 .addSubcommand(new SavedEventCommand.Serve());
     }
 
-    /** Returns advice for a command that found no cluster, or nothing if this computer has no event. */
-    public static Optional<String> suggestEvents(CommandContext context) {
-        List<String> options = SavedEvents.ofUser(context.environment(), Computer.Platform.current(), SystemText.home())
-                .all(unreadable -> {})
-                .stream()
+    /**
+     * Returns advice for a command that found no cluster, if an event of this computer may be the reason.
+     *
+     * @param named the value of {@code --event}, or null
+     */
+    public static Optional<String> advice(CommandContext context, String named) {
+        SavedEvents events = SavedEvents.ofUser(context.environment(), Computer.Platform.current(), SystemText.home());
+        if (named != null) {
+            return stoppedAdvice(events.find(named));
+        }
+        List<String> options = events.all(unreadable -> {}).stream()
                 .map(event -> "--event " + event.name() + " for '" + PlainText.line(event.title()) + "'")
                 .toList();
         return options.isEmpty()
                 ? Optional.empty()
                 : Optional.of("to use an event of this computer, add " + String.join(", or ", options));
+    }
+
+    /** Says how to start the event, if it is stopped on this computer. */
+    static Optional<String> stoppedAdvice(EventFolder folder) {
+        SavedEvent event = folder.read();
+        return event.runsNodes() && !folder.isRunning()
+                ? Optional.of("the event is stopped; 'gavel-node event resume " + event.name() + "' starts it")
+                : Optional.empty();
     }
 
     /** Returns the exit code for a failure. */

@@ -94,10 +94,9 @@ final class EventStatusCommand extends SavedEventCommand {
         try (GavelClient client = EventClients.open(folder)) {
             return Waiting.on(EventHealth.read(client, event.computer(), WebAddresses::storedPictures));
         } catch (NoClusterException | NoAnswerException e) {
-            if (event.runsNodes() && !folder.isRunning()) {
-                throw new NoClusterException(
-                        "the event is stopped; 'gavel-node event resume " + event.name() + "' starts it");
-            }
+            EventCommands.stoppedAdvice(folder).ifPresent(advice -> {
+                throw new NoClusterException(advice);
+            });
             return EventHealth.unreachable(EventProfile.NONE, event.computer());
         }
     }

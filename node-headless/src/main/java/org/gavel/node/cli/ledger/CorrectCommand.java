@@ -155,6 +155,10 @@ public final class CorrectCommand extends EntryCommand {
 
     private ResultRow row(Ledger ledger) {
         String[] parts = address.split("/", 2);
+        if (address.matches("[0-9]+") && !ledger.sales().isEmpty()) {
+            String latest = ledger.sales().get(ledger.sales().size() - 1).saleId();
+            throw CliException.usage("add the lot's sale, as in " + latest + "/" + address);
+        }
         if (parts.length == 1 && !ledger.sale(address).single()) {
             throw CliException.usage("add the lot number, as in " + address + "/12");
         }

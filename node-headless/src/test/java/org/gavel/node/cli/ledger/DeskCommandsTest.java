@@ -106,6 +106,14 @@ class DeskCommandsTest {
     }
 
     @Test
+    void shouldSayHowToNameALotThatWasGivenWithoutItsSale() {
+        clerk("begin", "#1 4 60", "close all");
+        desk.world.run(5_000);
+
+        assertThat(desk.run(ExitCode.USAGE, "correct 1 --price 70")).contains("as in fair-1/1");
+    }
+
+    @Test
     void shouldEnterPaperBidsOnlyIfEveryLineCanBeReadAndOnlyOnce() throws IOException {
         clerk("begin");
         Files.writeString(folder.resolve("paper.csv"), "Lot;Paddle;Amount\n1;5;70\n");

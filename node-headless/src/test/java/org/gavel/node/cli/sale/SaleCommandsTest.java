@@ -147,7 +147,7 @@ class SaleCommandsTest {
             ! 39.00 is below the start price; bid at least 40.00
             [4]
             $ clerk sale-1 sold --as mika
-            ! mika is not a clerk of sale-1; become one with 'clerk sale-1 desk', which all participants can see, or give a clerk's name with --as
+            ! mika is not a clerk of sale-1; become one with 'clerk sale-1 desk', which all participants can see, or give --as the name under which this computer became one
             [4]
             $ clerk sale-1 slod --as clara
             ! 'slod' is not a clerk command; did you mean 'sold'?
