@@ -310,6 +310,13 @@ public abstract class LeaderElection {
         awaitLeader();
     }
 
+    /** A new member has had no heartbeats while it was joining, but its first view shows that the leader acts. */
+    final void onViewInstalled(Uid author) {
+        if (author.equals(leader)) {
+            lastLedMs = context.host().nowMs();
+        }
+    }
+
     /**
      * Handles a nominee's request for a promise. If this node has given it, another election would only depose it. Only
      * a ring is so large that the request can be far ahead of the announcement.

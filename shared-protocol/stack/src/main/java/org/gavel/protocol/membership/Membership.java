@@ -104,6 +104,9 @@ public final class Membership {
     private long foundation;
     private NodeRef manager;
 
+    /** How long this node needed for a message from every searching node, when it began to join. */
+    private long joinQueueMs;
+
     /** True if members of a ring have answered the search, although none has named a manager. */
     private boolean isRingHeard;
 
@@ -146,6 +149,14 @@ public final class Membership {
     /** Returns true if this node is asking that manager for admission. */
     boolean isAsking(PeerId peer) {
         return phase == Phase.JOINING && manager != null && manager.peer().equals(peer);
+    }
+
+    /**
+     * Returns how long this node waits at least before it repeats anything to the manager that it asks. While it waits,
+     * it is idle and hears no other joining nodes, so it can no longer measure how busy that manager is.
+     */
+    long repeatPauseMs(PeerId peer) {
+        return isAsking(peer) ? joinQueueMs : 0;
     }
 
     /** Returns true if a later incarnation has this node's place in the ring. */
@@ -224,6 +235,7 @@ public final class Membership {
     }
 
     private void becomeJoining(NodeRef newManager, long newFoundation) {
+        joinQueueMs = Math.max(phase == Phase.JOINING ? joinQueueMs : 0, waits().queueMs());
         boolean needsReplica = phase != Phase.JOINING || newFoundation != foundation;
         phase = Phase.JOINING;
         foundation = newFoundation;

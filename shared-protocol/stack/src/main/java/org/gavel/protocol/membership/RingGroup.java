@@ -342,6 +342,7 @@ public final class RingGroup<S extends RingMachine> {
         view.nodes()
                 .forEach(node ->
                         memberSinceMs.putIfAbsent(node.peer(), context.host().nowMs()));
+        election.onViewInstalled(view.inm());
         election.awaitLeader();
         listener.onView(view);
     }

@@ -353,7 +353,8 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
             return false;
         }
         if (leadership.reconfiguration().isWaiting()) {
-            timers.set(TimerKey.RECONFIGURATION, settings.queueTimeoutMs());
+            // A busy leader sends the last entries to every acceptor, reads their answers, and sends the commit.
+            timers.set(TimerKey.RECONFIGURATION, settings.queueTimeoutMs() + 3 * listener.graceMs(acceptors.size()));
         }
         scheduleSend();
         return true;
@@ -418,7 +419,7 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
                 leadership.reconfiguration().cancel();
                 appendWaitingCommands();
                 listener.onReconfigurationFailed(
-                        "a joining node did not catch up within " + settings.queueTimeoutMs() + " ms");
+                        "a joining node did not catch up in time");
             }
         }
     }
