@@ -21,6 +21,11 @@ public record Waits(HeartbeatSettings settings, int members, long roundTripMs, l
      * 3,003 exceeds five times the longest of the ten before it.
      */
     private static final int STALL_MARGIN = 5;
+    /**
+     * A machine that has only just become slow has shown a single delay, and one stall in sixteen exceeds fifteen times
+     * that. So little evidence may add only half of the base patience.
+     */
+    private static final int FIRST_STALL_MARGIN = 15;
     /** No member's message is taken to cost more than this. */
     private static final long STEP_MS_MAX = 100;
 
@@ -96,7 +101,8 @@ public record Waits(HeartbeatSettings settings, int members, long roundTripMs, l
         long ownStallMs = STALL_MARGIN * latenessMs;
         long creditedMs = isReplaceable ? Math.min(peerLatenessMs, ownStallMs) : peerLatenessMs;
         long queueMs = Math.max(queueMs(), SENDERS_MIN * Math.min(busyMs, STEP_MS_MAX));
-        long shortestMs = basePatienceMs() + Math.min(basePatienceMs(), ownStallMs) + 2 * queueMs;
+        long firstStallMs = Math.min(basePatienceMs() / 2, FIRST_STALL_MARGIN * latenessMs);
+        long shortestMs = basePatienceMs() + Math.max(firstStallMs, Math.min(basePatienceMs(), ownStallMs)) + 2 * queueMs;
         return Math.max(shortestMs, STALL_MARGIN * creditedMs) + 2 * linkRoundTripMs;
     }
 
