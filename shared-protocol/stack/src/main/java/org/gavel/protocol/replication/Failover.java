@@ -505,6 +505,23 @@ final class Failover {
         }
     }
 
+    /**
+     * Tries to do without the acceptors that have not repeated their promises in time, as if they were dead. Returns
+     * false if there are none, or if the other promises are too few.
+     */
+    boolean skipLateAcceptors() {
+        List<PromisedLog> late = promises.values().stream()
+                .filter(log -> recheck.awaits(log.node().uid()))
+                .toList();
+        if (late.isEmpty()) {
+            return false;
+        }
+        outcome.onProgress();
+        late.forEach(this::discard);
+        proceedOrFail();
+        return !isAwaitingAnswers();
+    }
+
     private void onSourceLost(String reason) {
         NodeRef node = source.node();
         discard(source);

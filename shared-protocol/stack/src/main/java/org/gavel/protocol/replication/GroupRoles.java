@@ -405,7 +405,12 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
 
     private void onTimer(TimerKey key) {
         switch (key) {
-            case FAILOVER -> onFailed("no majority within " + failoverTimeoutMs + " ms: " + failover.describeMissing());
+            case FAILOVER -> {
+                String reason = "no majority within " + failoverTimeoutMs + " ms: " + failover.describeMissing();
+                if (!failover.skipLateAcceptors()) {
+                    onFailed(reason);
+                }
+            }
             case COMMIT -> leadership.sender().sendCommitIndex();
             case BATCH -> scheduleSend();
             case STALL -> {

@@ -103,6 +103,27 @@ class TakeOverTest extends ScenarioLab {
         assertThat(n(1).group.isServing()).isTrue();
     }
 
+    /** An earlier candidate has failed, so this one must ask for its promises a second time. */
+    @Test
+    void shouldDoWithoutAnAcceptorThatDoesNotRepeatItsPromiseInTime() {
+        five(46);
+        serve(5, 1);
+        c.run(50);
+        n(5).host.crash();
+        c.wires.lost = message -> message instanceof Message.Promise;
+        assertThat(c.takeOver(n(1), 2)).isFalse();
+        List<Long> repeaters = new ArrayList<>();
+        c.wires.lost = message -> message instanceof Message.Promise promise && promise.round() > 0
+                && repeaters.add(promise.logId()) && promise.logId() == repeaters.get(0);
+
+        n(4).run(() -> n(4).group.takeOver(3));
+        c.run(900);
+        assertThat(n(4).group.isServing()).isFalse();
+        c.run(500);
+
+        assertThat(n(4).group.isServing()).isTrue();
+    }
+
     @Test
     void shouldNotRepeatAPromiseAfterLeavingTheGroup() {
         threeOfFive(45);
