@@ -354,7 +354,7 @@ class CommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
+    @CsvSource(quoteCharacter = '"', delimiter = '|', value = {
         "statsu                       | there is no command 'statsu' (did you mean 'status'?);",
         "status -\u2013clutser hall       | there is no option '-\u2013clutser' (did you mean '--cluster'?);",
         "status \u2014cluster hall        | there is no option '\u2014cluster' (did you mean '--cluster'?);",

@@ -103,7 +103,7 @@ class RingExperimentTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
+    @CsvSource(quoteCharacter = '"',
             delimiter = ';',
             textBlock =
                     """

@@ -30,7 +30,7 @@ class BreakRuleCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(
+    @CsvSource(quoteCharacter = '"',
             delimiter = '|',
             value = {
                 "no-epoch5            | did you mean 'no-epochs'?",
