@@ -103,7 +103,8 @@ class RingExperimentTest {
     }
 
     @ParameterizedTest
-    @CsvSource(quoteCharacter = '"',
+    @CsvSource(
+            quoteCharacter = '"',
             delimiter = ';',
             textBlock =
                     """

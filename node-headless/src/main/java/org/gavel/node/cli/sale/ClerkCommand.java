@@ -290,8 +290,8 @@ public final class ClerkCommand extends BidderCommand {
                 : info.desk().closed()
                         ? "run 'join " + sale + "' and ask a clerk to enter 'admit " + options.as() + "'"
                         : "become one with 'clerk " + sale + " desk', which all participants can see";
-        return refuse(
-                options.as() + " is not a clerk of " + sale + "; " + remedy + ", or give --as the name under which this computer became one");
+        return refuse(options.as() + " is not a clerk of " + sale + "; " + remedy
+                + ", or give --as the name under which this computer became one");
     }
 
     private boolean sendIfConfirmed(AuctionHouse house, SaleInfo info, SaleWord command, String doubt) {

@@ -30,7 +30,8 @@ class BreakRuleCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(quoteCharacter = '"',
+    @CsvSource(
+            quoteCharacter = '"',
             delimiter = '|',
             value = {
                 "no-epoch5            | did you mean 'no-epochs'?",

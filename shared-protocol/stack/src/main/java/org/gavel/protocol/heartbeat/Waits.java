@@ -102,7 +102,8 @@ public record Waits(HeartbeatSettings settings, int members, long roundTripMs, l
         long creditedMs = isReplaceable ? Math.min(peerLatenessMs, ownStallMs) : peerLatenessMs;
         long queueMs = Math.max(queueMs(), SENDERS_MIN * Math.min(busyMs, STEP_MS_MAX));
         long firstStallMs = Math.min(basePatienceMs() / 2, FIRST_STALL_MARGIN * latenessMs);
-        long shortestMs = basePatienceMs() + Math.max(firstStallMs, Math.min(basePatienceMs(), ownStallMs)) + 2 * queueMs;
+        long shortestMs =
+                basePatienceMs() + Math.max(firstStallMs, Math.min(basePatienceMs(), ownStallMs)) + 2 * queueMs;
         return Math.max(shortestMs, STALL_MARGIN * creditedMs) + 2 * linkRoundTripMs;
     }
 

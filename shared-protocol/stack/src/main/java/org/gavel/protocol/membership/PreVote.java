@@ -264,7 +264,8 @@ final class PreVote {
             context.detector().hint(leader.peer(), FailureCause.ELECTION_REQUESTED);
         }
         ElectionStatus own = election.status();
-        boolean isAhead = own.candidate() && !election.standsBack() && own.view().isNewerThan(question.view());
+        boolean isAhead =
+                own.candidate() && !election.standsBack() && own.view().isNewerThan(question.view());
         boolean isGranted = givesUpLeader || !leads && !follows && !isAhead;
         send.accept(
                 asker, new Message.PreVoteReply(question.nonce(), isGranted, leads ? group.epoch() : 0, group.logId()));

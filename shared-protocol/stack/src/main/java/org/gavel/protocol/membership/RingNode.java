@@ -147,7 +147,8 @@ public final class RingNode<S extends RingMachine> {
 
         @Override
         public long repeatPauseMs(PeerId peer) {
-            return Math.max(detector.repeatPauseMs(peer), participant.membership().repeatPauseMs(peer));
+            return Math.max(
+                    detector.repeatPauseMs(peer), participant.membership().repeatPauseMs(peer));
         }
 
         @Override

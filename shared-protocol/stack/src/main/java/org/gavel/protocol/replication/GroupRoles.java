@@ -423,8 +423,7 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
             case RECONFIGURATION -> {
                 leadership.reconfiguration().cancel();
                 appendWaitingCommands();
-                listener.onReconfigurationFailed(
-                        "a joining node did not catch up in time");
+                listener.onReconfigurationFailed("a joining node did not catch up in time");
             }
         }
     }
