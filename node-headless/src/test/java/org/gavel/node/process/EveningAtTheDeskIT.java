@@ -107,7 +107,7 @@ class EveningAtTheDeskIT {
         clara.clerk(falseStart, "#1 14 10");
         Eventually.USUALLY.holds("phones show the sale", () -> listedSales().contains(falseStart));
         clara.expect(ExitCode.REFUSED, "event set --currency EUR");
-        clara.run("cancel " + falseStart);
+        clara.run("cancel " + falseStart + " --yes");
         Eventually.USUALLY.holds("no phone shows the sale", () -> !listedSales().contains(falseStart));
 
         write(
@@ -333,7 +333,7 @@ class EveningAtTheDeskIT {
                 .asString()
                 .contains("\"byName\":\"clara\"");
         paper.owes(ANNA, EUR, -22_00);
-        clara.run("checkout 11 --paid cash --amount 10");
+        clara.run("checkout 11 --paid cash --amount 10 --yes");
         paper.pays(ANNA, EUR, -10_00);
 
         // Cem leaves owing 30, and the desk can reach him.
