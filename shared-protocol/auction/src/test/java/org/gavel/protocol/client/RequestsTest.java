@@ -76,6 +76,25 @@ class RequestsTest {
     }
 
     @Test
+    void shouldSendAChangeWithoutALookupToAManagerWhoseAnswerWasLate() {
+        FakeHouse.Node node = house.node("amber").manages();
+        node.replyBody = "{\"auctionId\":\"lamp-3\",\"group\":4,\"active\":\"10.0.0.1:4711\",\"activeUid\":\"00000000000000a1\"}";
+        network.cutWhen((from, to) -> from == node.host && !requests(node).isEmpty() && node.manager);
+        TestClient client = new TestClient(network, "mika");
+        var late = client.call(c -> c.start(StartRequest.of("lamp", 60_000)));
+        network.run(500);
+        assertThat(late).isNotDone();
+        node.manager = false; // Its answer now gets through, but it answers no more lookups.
+        client.get(late);
+        node.got.clear();
+
+        client.call(c -> c.start(StartRequest.of("clock", 60_000)));
+        network.run(50);
+
+        assertThat(requests(node)).isNotEmpty();
+    }
+
+    @Test
     void shouldAskAgainWhenTheAskedOneIsNotTheManager() {
         FakeHouse.Node node = house.node("amber").manages();
         node.replyCode = "not-inm";

@@ -61,7 +61,7 @@ public final class ServerCalls {
     private final QuorumPreference preference;
     private final ClusterWarning warning;
     private final Map<Long, Call> calls = new LinkedHashMap<>();
-    /** Null if the latest answer named none, or if it has since failed to acknowledge. */
+    /** Null if the latest answer named none, or if it has failed to acknowledge and has not answered since. */
     private NodeRef lastInm;
     private long lastInmNamedMs;
     /** The sender of the last reply to an app's poll if that was a {@link AuctionMessage.CrowdReply}, or else null. */
@@ -352,6 +352,9 @@ public final class ServerCalls {
             case "ok" -> {
                 answeredBy = from;
                 answeredAtMs = host.nowMs();
+                if (withoutQuorum == 0 && awaitedInm != null && awaitedInm.peer().equals(from)) {
+                    lastInm = awaitedInm; // Its acknowledgement may have been overdue.
+                }
                 finish(call, reply.body(), null);
             }
             case "not-inm" -> onTurnedAway(call);
