@@ -50,6 +50,7 @@ class ProcessEndIT {
         try (ProcessCluster cluster = new ProcessCluster()) {
             Process service = cluster.command(home, "node", "--name", "amber").start();
             try (BufferedReader log = service.errorReader()) {
+                assertThat(log.readLine()).startsWith("this node stores its state in ");
                 assertThat(log.readLine()).startsWith("amber listens at 127.0.0.1:");
                 assertThat(log.lines().anyMatch(line -> line.endsWith("this node is the manager"))).isTrue();
 
