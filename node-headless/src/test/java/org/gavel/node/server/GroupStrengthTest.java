@@ -179,6 +179,22 @@ class GroupStrengthTest {
         assertThat(cluster.group(cluster.active(lamp), lamp).group().epoch()).isGreaterThan(50);
     }
 
+    @Test
+    void shouldFenceAnIdleAuctioneerOnceAFollowerHasPromisedAHigherEpoch() {
+        cluster.start(6).settle();
+        String lamp = cluster.startAuction(cluster.bidder("sela"), "lamp", 600_000).auctionId();
+        cluster.await("three whole copies", () -> cluster.isWhole(lamp), 10_000);
+        cluster.run(5_000);
+        Running active = cluster.active(lamp);
+        Running ahead = cluster.followers(lamp).get(0);
+        NodeRef other = cluster.followers(lamp).get(1).node.self();
+        long logId = cluster.group(active, lamp).group().logId();
+
+        ahead.host.execute(() -> cluster.group(ahead, lamp).group().onMessage(other.peer(), other, new Message.Prepare(50, logId, 0, 0, 0)));
+
+        cluster.await("the end of the first epoch", () -> !cluster.group(active, lamp).group().isServing(), 2_500);
+    }
+
     /** As by taking over a log whose newest entry names it; the ring, without an INM, watches all its members all the time. */
     @Test
     void shouldNotCountOnAMemberThatWasFoundDeadBeforeItBecameOne() {

@@ -365,6 +365,11 @@ public final class AuctionGroup {
         if (isLedBy(sender) && heartbeat.epoch() >= log.epoch()) {
             clock.heardBeat(heartbeat.epoch(), heartbeat.timeMs());
         }
+        if (!heartbeat.members().isEmpty() && heartbeat.epoch() < log.promisedEpoch()) {
+            // Without bids, that auctioneer would go on reporting that it can accept them.
+            Message fenced = new Message.Fenced(heartbeat.epoch(), log.promisedEpoch());
+            context.links().sendUnreliable(sender, number(), fenced);
+        }
         election.onHeartbeat(sender, heartbeat);
         if (!isMember(sender.peer())) {
             retirement.releaseIfUnneeded(sender);
