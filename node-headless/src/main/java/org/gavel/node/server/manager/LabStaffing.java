@@ -103,11 +103,11 @@ final class LabStaffing implements RingStaffing {
     // ---------------------------------------------------------------- stepping down
 
     private void lookForBetterManager() {
-        boolean isBusy = !isIdle(context.self());
+        boolean isUnsuitable = !isIdle(context.self()) || ring.election().isHalfConnected();
         NodeRef better = ring.view().nodes().stream()
                 .filter(node -> !context.isSelf(node) && isIdle(node) && !ring.isDead(node.uid()))
                 .max(Comparator.comparing(NodeRef::uid))
-                .filter(node -> isBusy || node.uid().compareTo(context.self().uid()) > 0)
+                .filter(node -> isUnsuitable || node.uid().compareTo(context.self().uid()) > 0)
                 .orElse(null);
         betterBeats = better == null || context.health().isSuspected(better) || ring.isPaused() ? 0 : betterBeats + 1;
         if (betterBeats > 0) {
@@ -119,9 +119,7 @@ final class LabStaffing implements RingStaffing {
         long nowMs = context.host().nowMs();
         if (betterBeats >= BETTER_BEATS && !isDraining() && nowMs - steppedDownMs >= STEP_DOWN_PERIOD_MS) {
             steppedDownMs = nowMs;
-            stepDownReason = isIdle(context.self())
-                    ? "an idle node has a higher ID"
-                    : "the manager serves an auction while another node is idle";
+            stepDownReason = reasonToStepDown();
             context.trace(
                     "election",
                     TraceKind.DRAINING,
@@ -130,6 +128,15 @@ final class LabStaffing implements RingStaffing {
                     stepDownReason + "; the manager finishes its pending requests and steps down");
             timers.set(Timer.DRAINED, isStarting.getAsBoolean() ? DRAIN_MS : 0);
         }
+    }
+
+    private String reasonToStepDown() {
+        if (ring.election().isHalfConnected()) {
+            return "the manager reaches most members only through others";
+        }
+        return isIdle(context.self())
+                ? "an idle node has a higher ID"
+                : "the manager serves an auction while another node is idle";
     }
 
     private boolean isIdle(NodeRef node) {

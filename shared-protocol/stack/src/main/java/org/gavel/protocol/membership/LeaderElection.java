@@ -189,6 +189,7 @@ public abstract class LeaderElection {
                     ballot.members(),
                     ballot.members().stream()
                             .filter(ballot.isCandidate())
+                            .filter(member -> !context.isSelf(member) || !standsBack())
                             .map(NodeRef::uid)
                             .collect(Collectors.toSet()));
         }
@@ -270,6 +271,9 @@ public abstract class LeaderElection {
 
     /** Starts an election without a pre-vote, which a leader may do in order to step down. */
     public final void start(String reason) {
+        if (isHalfConnected()) {
+            standBack();
+        }
         installRing();
         if (!lcr.isRunning()) {
             last.onSteppingDown();
@@ -440,7 +444,12 @@ public abstract class LeaderElection {
      */
     final boolean standsBack() {
         return context.host().nowMs() < standsBackUntilMs
-                && (failedNominations >= NOMINATIONS_MAX || !isQuorum(context.links()::isDirect));
+                && (failedNominations >= NOMINATIONS_MAX || isHalfConnected());
+    }
+
+    /** Returns true if this node reaches no quorum without detours. */
+    public final boolean isHalfConnected() {
+        return !isQuorum(context.links()::isDirect);
     }
 
     private void standBack() {

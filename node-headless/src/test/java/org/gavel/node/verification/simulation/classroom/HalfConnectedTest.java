@@ -61,6 +61,20 @@ class HalfConnectedTest {
         assertThat(world.runUntil(() -> world.manager() == newcomer, 30_000)).isTrue();
     }
 
+    /** A client or member that cannot reach that one relay would have no way to the manager. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldGiveTheRoleUpAsAManagerThatReachesTheOthersOnlyThroughARelay(long seed) {
+        settle(5, seed);
+        SimulatedNode manager = room.manager();
+        room.idleNodes().stream().skip(1).forEach(other -> world.cut(manager.host(), other.host()));
+
+        room.run(30_000);
+
+        assertThat(world.manager()).isNotNull().isNotSameAs(manager);
+        assertThat(events).filteredOn(event -> event.kind().equals("nominated")).hasSize(1);
+    }
+
     /** Its token passes, because it reaches both its neighbours. No detour bridges this partition. */
     @ParameterizedTest
     @MethodSource("seeds")
