@@ -195,6 +195,31 @@ class GroupStrengthTest {
         cluster.await("the end of the first epoch", () -> !cluster.group(active, lamp).group().isServing(), 2_500);
     }
 
+    /** A hanging disk takes seconds to notice. The former auctioneer, which has only just returned, may fail again by then. */
+    @Test
+    void shouldKeepTheNewAuctioneersVoteWhileAFollowerHasAcknowledgedNothing() {
+        cluster.start(5).settle();
+        var mika = cluster.bidder("mika");
+        String lamp = cluster.startAuction(cluster.bidder("sela"), "lamp", 600_000).auctionId();
+        cluster.await("three whole copies", () -> cluster.isWhole(lamp), 10_000);
+        cluster.bid(mika, lamp, cluster.minimumCents(lamp));
+        Running former = cluster.active(lamp);
+        List<Running> followers = cluster.followers(lamp);
+        followers.stream().min(Comparator.comparing(one -> one.node.self().uid())).orElseThrow().host.stallDisk(600_000);
+        boolean[] isCut = {true};
+        cluster.net.cutWhen((from, to) -> isCut[0] && (from == former.host || to == former.host) && followers.stream().anyMatch(one -> one.host == from || one.host == to));
+        former.host.pause(1_500);
+        cluster.bid(mika, lamp, cluster.minimumCents(lamp));
+        assertThat(followers).anyMatch(one -> cluster.group(one, lamp).isAuctioneer());
+        isCut[0] = false;
+        cluster.run(3_000);
+
+        former.host.isolate(600_000);
+        cluster.run(10_000);
+
+        assertThat(cluster.bid(mika, lamp, cluster.minimumCents(lamp)).accepted()).isTrue();
+    }
+
     /** As by taking over a log whose newest entry names it; the ring, without an INM, watches all its members all the time. */
     @Test
     void shouldNotCountOnAMemberThatWasFoundDeadBeforeItBecameOne() {

@@ -169,7 +169,7 @@ final class FollowerReplacement implements Staffing {
 
     /**
      * Proposes a new configuration if three acceptors are available and they, or the members, have changed, unless
-     * {@link #concentratesWithoutConsent} objects.
+     * {@link #concentratesWithoutConsent} or {@link #givesOwnVoteUpTooSoon} objects.
      */
     @Override
     public void reconfigureIfNeeded() {
@@ -188,6 +188,7 @@ final class FollowerReplacement implements Staffing {
                 committed.index() > 0 && GroupMembers.parse(committed.payload()).equals(members);
         if (wanted.size() == AuctionGroup.ACCEPTORS
                 && !concentratesWithoutConsent(committed.acceptors(), wanted)
+                && !givesOwnVoteUpTooSoon(wanted)
                 && !(same && (membersRecorded || committed.index() == 0 && lost.isEmpty()))) {
             log.reconfigure(wanted, GroupMembers.payload(members));
         }
@@ -206,6 +207,20 @@ final class FollowerReplacement implements Staffing {
                         .anyMatch(a -> !roster.isLiving(a.node().peer())
                                 && !log.replicas().isGone(a)
                                 && directory.isAssigned(a.node()));
+    }
+
+    /**
+     * Returns true if a new auctioneer would leave the votes to followers of which one has acknowledged nothing since.
+     * That one's disk may hang, and the group would then survive no further failure.
+     */
+    private boolean givesOwnVoteUpTooSoon(List<Acceptor> wanted) {
+        Acceptor own = new Acceptor(context.self(), log.logId());
+        return isAcceptor(own)
+                && !wanted.contains(own)
+                && log.status().holders().stream()
+                        .filter(holder -> holder.heldIndex() < 0)
+                        .anyMatch(holder ->
+                                wanted.stream().map(Acceptor::node).anyMatch(holder.node()::sameStart));
     }
 
     private static boolean sameAcceptors(List<Acceptor> one, List<Acceptor> other) {
