@@ -102,6 +102,11 @@ final class SimulationTruth {
                 || event.is(TraceKind.LEFT)) {
             events.add(event);
         }
+        if (event.is(TraceKind.JOINED) && !changes.isEmpty()) {
+            // A restarted node may resume as a member, report that, and learn of its eviction between two frames.
+            long atMs = Math.max(event.atMs(), changes.lastKey() + 1);
+            world.in(0, () -> record(atMs, changes.lastEntry().getValue().fault()));
+        }
         if (event.kind().equals("suspected") && event.showsCrash()) {
             crashSuspicions.add(event);
         }
