@@ -152,6 +152,7 @@ class EventCommandsIT {
         await(3, "ss -ltn", "192.168.1.3");
 
         await(3, "gavel-node list --event Fair", "500.00");
+        run(3, 0, "gavel-node clerk lamp-1 resume --event Fair");
         run(3, 0, "gavel-node bid lamp-1 600 --as Noa --event Fair");
         assertThat(await(1, "gavel-node list --event Fair", "900.00")).doesNotContain("Noa");
         assertThat(run(3, 0, "gavel-node event backup Fair " + file)).contains("1 photo");
