@@ -64,7 +64,7 @@ class FaultSequenceTest {
     static LongStream seeds() {
         return Boolean.getBoolean("gavel.exhaustive")
                 ? LongStream.concat(LongStream.range(0, 200), LongStream.of(213))
-                : LongStream.of(5, 13, 16, 17, 22, 24, 37);
+                : LongStream.of(5, 13, 16, 17, 22, 24, 37, 119, 178);
     }
 
     @ParameterizedTest

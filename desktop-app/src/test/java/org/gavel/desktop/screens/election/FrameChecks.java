@@ -101,7 +101,7 @@ final class FrameChecks {
             case UNKNOWN -> truth.ever(atMs - NOTICE_MS, atMs, then -> !then.runs(uid));
             case SUSPECTED ->
                 truth.ever(atMs - VERDICT_MS, atMs, then -> isUnreachable(uid, then))
-                        || truth.wasSuspectedOfCrash(uid, atMs - DOUBT_MS, atMs)
+                        || truth.wasSuspectedWithReason(uid, atMs - DOUBT_MS, atMs)
                         || isAccusedInStep(uid, atMs)
                         || isBriefDoubt(uid, atMs)
                         || truth.ever(
@@ -160,6 +160,9 @@ final class FrameChecks {
         // A manager that steps down keeps the title in its status until it has a successor.
         boolean yielded = isFormerInStep(uid, Cause.YIELDED);
         return truth.ever(fromMs, atMs, then -> then.has(uid, role) || yielded && then.has(uid, Role.INM))
+                || role == Role.FOLLOWER
+                        && player.isPresenting()
+                        && truth.ever(fromMs, atMs, then -> then.isFollower(uid))
                 || role.leads()
                         && truth.terms().stream()
                                 .anyMatch(term -> term.leader().equals(uid)

@@ -19,7 +19,7 @@ import org.gavel.protocol.trace.TraceKind;
 /** Records what the simulated nodes really were and did. Times are those of the feed's clock. */
 final class SimulationTruth {
     /** A running node: its role, its successor if it is a member, and whether it takes bids. */
-    record State(Role role, Uid successor, boolean takesBids) {}
+    record State(Role role, boolean follows, Uid successor, boolean takesBids) {}
 
     /** The cluster at one instant. */
     record Instant(Map<Uid, State> running, NetworkFault fault) {
@@ -44,6 +44,11 @@ final class SimulationTruth {
             return runs(node) && running.get(node).role() == role;
         }
 
+        /** A manager may be one too, and is drawn as one in that auction's election. */
+        boolean isFollower(Uid node) {
+            return runs(node) && running.get(node).follows();
+        }
+
         boolean separates(Uid one, Uid other) {
             return fault.clean() && cutOff().contains(one) != cutOff().contains(other);
         }
@@ -61,7 +66,7 @@ final class SimulationTruth {
     /** The states of the nodes that have done nothing since they were last asked. */
     private final Map<SimulatedNode, State> states = new HashMap<>();
 
-    private final List<TraceEvent> crashSuspicions = new ArrayList<>();
+    private final List<TraceEvent> explainedSuspicions = new ArrayList<>();
     private final List<TraceEvent> events = new ArrayList<>();
     private final List<Term> terms = new ArrayList<>();
     private final Map<Long, Uid> leaders = new HashMap<>();
@@ -89,6 +94,7 @@ final class SimulationTruth {
         NodeStatus.LogStatus log = status.auction();
         return new State(
                 Role.of(status.duty()),
+                !status.auctionId().isEmpty() && !node.inside().isActive(),
                 "member".equals(status.phase()) ? Uid.parseHex(status.successor()) : null,
                 node.inside().isActive() && log != null && !log.notice().startsWith("paused"));
     }
@@ -102,13 +108,14 @@ final class SimulationTruth {
                 || event.is(TraceKind.LEFT)) {
             events.add(event);
         }
-        if (event.is(TraceKind.JOINED) && !changes.isEmpty()) {
-            // A restarted node may resume as a member, report that, and learn of its eviction between two frames.
+        if ((event.is(TraceKind.JOINED) || event.is(TraceKind.ASSIGNED)) && !changes.isEmpty()) {
+            // A node may take a place in the ring or an auction, report that, and lose it again between two frames.
             long atMs = Math.max(event.atMs(), changes.lastKey() + 1);
             world.in(0, () -> record(atMs, changes.lastEntry().getValue().fault()));
         }
-        if (event.kind().equals("suspected") && event.showsCrash()) {
-            crashSuspicions.add(event);
+        boolean isLossy = world.network().faults().lossPercent() > 0;
+        if (event.kind().equals("suspected") && (event.showsCrash() || isLossy)) {
+            explainedSuspicions.add(event);
         }
         if (event.protocol().equals("replication") && event.kind().equals("serving")) {
             Uid former = leaders.put(event.group(), event.node());
@@ -127,10 +134,11 @@ final class SimulationTruth {
     }
 
     /**
-     * Returns whether a member took the node for crashed in this period, as it may after writing to its former port.
+     * Returns whether a member suspected the node in this period, as it may after writing to its former port, or when
+     * the network has lost its probes.
      */
-    boolean wasSuspectedOfCrash(Uid node, long fromMs, long toMs) {
-        return crashSuspicions.stream()
+    boolean wasSuspectedWithReason(Uid node, long fromMs, long toMs) {
+        return explainedSuspicions.stream()
                 .anyMatch(event -> event.subject().equals(node) && event.atMs() >= fromMs && event.atMs() <= toMs);
     }
 

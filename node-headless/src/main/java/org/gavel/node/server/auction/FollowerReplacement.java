@@ -219,8 +219,7 @@ final class FollowerReplacement implements Staffing {
                 && !wanted.contains(own)
                 && log.status().holders().stream()
                         .filter(holder -> holder.heldIndex() < 0)
-                        .anyMatch(holder ->
-                                wanted.stream().map(Acceptor::node).anyMatch(holder.node()::sameStart));
+                        .anyMatch(holder -> wanted.stream().map(Acceptor::node).anyMatch(holder.node()::sameStart));
     }
 
     private static boolean sameAcceptors(List<Acceptor> one, List<Acceptor> other) {

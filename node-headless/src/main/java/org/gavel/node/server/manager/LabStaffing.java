@@ -107,7 +107,8 @@ final class LabStaffing implements RingStaffing {
         NodeRef better = ring.view().nodes().stream()
                 .filter(node -> !context.isSelf(node) && isIdle(node) && !ring.isDead(node.uid()))
                 .max(Comparator.comparing(NodeRef::uid))
-                .filter(node -> isUnsuitable || node.uid().compareTo(context.self().uid()) > 0)
+                .filter(node ->
+                        isUnsuitable || node.uid().compareTo(context.self().uid()) > 0)
                 .orElse(null);
         betterBeats = better == null || context.health().isSuspected(better) || ring.isPaused() ? 0 : betterBeats + 1;
         if (betterBeats > 0) {
