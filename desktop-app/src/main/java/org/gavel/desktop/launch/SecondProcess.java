@@ -77,8 +77,12 @@ public final class SecondProcess {
             Thread.currentThread().interrupt();
             return 1;
         } finally {
-            cached.ifPresent(CachedCopy::close);
-            temporary.ifPresent(PrivateCopy::close);
+            // The jar may have been replaced by now, and a method reference would load the class that was not used.
+            if (cached.isPresent()) {
+                cached.get().close();
+            } else if (temporary.isPresent()) {
+                temporary.get().close();
+            }
         }
     }
 
