@@ -287,7 +287,7 @@ class WholeEventIT {
     private void eraseAndDelete(Laptop stage) throws Exception {
         stage.click("Erase names…");
         stage.click("Erase the names");
-        stage.awaitText("The names are erased");
+        stage.awaitText("Also delete the original of this restored event");
         stage.awaitText("5 of 5 steps done");
         assertThat(filesWith(2, LISTED_GUEST, PHONE_GUEST)).isEmpty();
         stage.click("Guests");
