@@ -366,7 +366,7 @@ public final class AuctionGroup {
             clock.heardBeat(heartbeat.epoch(), heartbeat.timeMs());
         }
         if (!heartbeat.members().isEmpty() && heartbeat.epoch() < log.promisedEpoch()) {
-            // Without bids, that auctioneer would go on reporting that it can accept them.
+            // Without bids, that auctioneer would continue to report that it can accept them.
             Message fenced = new Message.Fenced(heartbeat.epoch(), log.promisedEpoch());
             context.links().sendUnreliable(sender, number(), fenced);
         }

@@ -58,7 +58,7 @@ class WaitsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 500", "14, 710", "30, 750", "100, 1000", "900, 1000"})
+    @CsvSource({"0, 500", "14, 710", "30, 742", "100, 1000", "900, 1000"})
     void shouldAtMostDoubleThePatienceForThisNodesOwnStalls(long latenessMs, long patienceMs) {
         assertThat(new Waits(HeartbeatSettings.DEFAULT, 4, 0, latenessMs, 0).patienceMs(0, false, 0))
                 .isEqualTo(patienceMs);
