@@ -23,8 +23,8 @@ public record Waits(HeartbeatSettings settings, int members, long roundTripMs, l
     private static final int STALL_MARGIN = 5;
     /**
      * A machine that has only just become slow has shown a single delay, and one stall in sixteen exceeds fifteen times
-     * that. So little evidence may add only half of the base patience, including the millisecond by which each
-     * round is rounded up.
+     * that. So little evidence may add only half of the base patience, including the millisecond by which each round is
+     * rounded up.
      */
     private static final int FIRST_STALL_MARGIN = 15;
     /** No member's message is taken to cost more than this. */
