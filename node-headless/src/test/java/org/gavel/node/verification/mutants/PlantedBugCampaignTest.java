@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 class PlantedBugCampaignTest {
     private static final int THREADS = 2;
-    private static final Set<String> OF_CLUSTERS = Set.of("cluster", "sales", "guests", "catalogue", "disasters", "events", "recovery", "liveness", "five-machines", "last-moment", "second-start");
+    private static final Set<String> OF_CLUSTERS = Set.of("cluster", "sales", "guests", "catalogue", "disasters", "events", "recovery", "liveness", "hanging-disk", "last-moment", "second-start");
     private static final Set<String> QUICK = Set.of("promise-given-twice", "duplicate-datagram-delivered", "nonce-used-twice", "write-not-forced");
     private static final boolean CLUSTER_TOO = Boolean.getBoolean("gavel.planted.cluster");
 

@@ -37,7 +37,7 @@ public final class Trial {
             case "guests" -> told(Run.of(aRun(seed, SALES_MS).nodes(9).auctions(1).clients(2).sales(1).guests(true).build()));
             case "catalogue" -> told(Run.of(aRun(seed, DURATION_MS).nodes(7).auctions(1).clients(3).catalogue(true).build()));
             case "liveness" -> told(Run.of(aRun(seed, LIVENESS_MS).nodes(9).auctions(1).clients(2).nodesPerMachine(3).mode(Mode.LIVENESS).build()));
-            case "five-machines" -> told(Run.of(aRun(seed, LIVENESS_MS).nodes(5).auctions(1).clients(1).nodesPerMachine(1).mode(Mode.LIVENESS).build()));
+            case "hanging-disk" -> HangingDisk.run(seed);
             case "events" -> told(Run.of(aRun(seed, DURATION_MS).mode(Mode.EVENTS).build()));
             case "recovery" -> RecoveryCampaign.run(seed);
             case "disasters" -> told(Run.of(aRun(seed, DURATION_MS).nodes(6).auctions(1 - (int) (seed % 2)).clients(2).sales((int) (seed % 2)).nodesPerMachine(2).mode(Mode.DISASTERS).build()));
