@@ -232,6 +232,9 @@ public final class CheckoutCommand extends EntryCommand {
         if (!json() && !contacts.text(guest).isEmpty()) {
             out("Contact: " + contacts.text(guest));
         }
+        if (!json() && ledger.hasOpenLots()) {
+            notice(Ledger.OPEN_LOTS_ARE_UNBILLED);
+        }
     }
 
     private void showUnpaid(Ledger ledger, GuestContacts contacts) {

@@ -56,6 +56,22 @@ class DeskSlipsTest {
     }
 
     @Test
+    void shouldSayThatOpenLotsAreOnNoBillYet() {
+        String caveat = "Some lots are still open";
+        assertThat(desk.run("checkout 4")).doesNotContain(caveat);
+        desk.run("sell @lots.csv --way silent --each 1h --name late");
+        desk.run("clerk late-2 #3 9 5");
+
+        assertThat(desk.run(REFUSED, "checkout 9 --paid cash")).contains("owes nothing; take no money now", caveat);
+        assertThat(desk.run("checkout 9")).contains("owes nothing", caveat);
+        assertThat(desk.run("checkout 4 --paid cash")).contains("Paid 50.00", caveat);
+
+        desk.run("clerk late-2 close all");
+        desk.world.run(5_000);
+        assertThat(desk.run("checkout 9 --paid cash")).contains("Paid 5.00").doesNotContain(caveat);
+    }
+
+    @Test
     void shouldRequireYesOfAScriptToCancelASale() {
         assertThat(desk.run(USAGE, "cancel fair-1")).contains("2 sold lots", "--yes");
         assertThat(desk.run("ledger")).contains("no entries");

@@ -284,7 +284,8 @@ public final class Changes {
             boolean paid = bills.stream().anyMatch(one -> !one.payments().isEmpty());
             throw new LedgerException(
                     Kind.NOTHING_TO_DO,
-                    guest.label() + (paid ? " has already paid" : " owes nothing") + "; take no money");
+                    guest.label() + (paid ? " has already paid" : " owes nothing") + "; take no money"
+                            + (ledger.hasOpenLots() ? " now. " + Ledger.OPEN_LOTS_ARE_UNBILLED : ""));
         }
         return payment(guest, method, due);
     }

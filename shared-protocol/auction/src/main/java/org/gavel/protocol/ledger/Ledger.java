@@ -26,6 +26,10 @@ import org.gavel.protocol.text.Names;
 public final class Ledger {
     public static final Ledger EMPTY = of(List.of(), List.of());
 
+    /** What a desk is told about a bill while {@link #hasOpenLots} is true. */
+    public static final String OPEN_LOTS_ARE_UNBILLED =
+            "Some lots are still open, and are billed to their high bidders only when they close.";
+
     private final List<SaleResult> sales;
     private final List<LedgerEntry> entries;
     private final List<CheckedIn> checkedIn;
@@ -207,6 +211,14 @@ public final class Ledger {
     /** Returns all sales, including those that are left out of the bills. */
     public List<SaleResult> sales() {
         return sales;
+    }
+
+    /** Returns true if guests can still win lots on which the bidding has begun, so that their bills may grow. */
+    public boolean hasOpenLots() {
+        return sales.stream()
+                .filter(sale -> !isExcluded(sale.saleId()))
+                .flatMap(sale -> sale.lots().stream())
+                .anyMatch(lot -> lot.state() == SaleResult.State.OPEN && !lot.fixedPrice());
     }
 
     public boolean isExcluded(String saleId) {
