@@ -102,12 +102,16 @@ class TypedCurrencyTest {
         desk.run("event set --currency EUR");
         desk.run("sell @lots.csv --way silent --each 1h --name fair");
 
-        assertRefused(
+        for (String command : List.of(
                 "sell @other.csv --way silent --each 1h --name other",
                 "sell @other.csv --into fair-1",
                 "sell @other.csv --into fair-1 --dry-run",
-                "item import @other.csv",
-                "event lot fair-1 --title Rug --start-price $20");
+                "item import @other.csv")) {
+            assertThat(desk.run(ExitCode.USAGE, command))
+                    .as(command)
+                    .contains("the list is not in EUR", "give all its prices in EUR");
+        }
+        assertRefused("event lot fair-1 --title Rug --start-price $20");
 
         assertThat(desk.run("sell @euros.csv --into fair-1")).contains("1 added");
         assertThat(desk.run("item import @euros.csv")).contains("added 1 item");

@@ -42,7 +42,7 @@ public record MergePlan(List<LotChange> changes, String currency) {
      *     fit the parts of its lot that stay
      */
     public static MergePlan of(SaleInfo sale, LotList list, LongFunction<String> money) {
-        Currencies.objection(list.currency(), sale.currency()).ifPresent(objection -> {
+        Currencies.listObjection(list.currency(), sale.currency()).ifPresent(objection -> {
             throw new IllegalArgumentException(objection);
         });
         List<SaleLot> rows = list.lots().stream().map(Lot::toSell).toList();

@@ -2,6 +2,7 @@ package org.gavel.node.server.state;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.gavel.node.server.state.directory.Assignment;
 import org.gavel.node.server.state.directory.DirectoryCommand;
@@ -29,10 +30,14 @@ public record ClusterCurrency(RingState ring) {
         return ring.event().currency();
     }
 
-    private static void require(String named, String currency) {
-        Currencies.objection(named, currency).ifPresent(message -> {
+    private static void refuseIf(Optional<String> objection) {
+        objection.ifPresent(message -> {
             throw new RefusedException(RefusalCode.WRONG_CURRENCY, message);
         });
+    }
+
+    private String askedOrStated(String asked) {
+        return asked.isEmpty() || Currencies.isUsualSpelling(asked, stated()) ? stated() : asked;
     }
 
     /**
@@ -42,9 +47,8 @@ public record ClusterCurrency(RingState ring) {
      * @param named the currency that stood beside its amounts, or an empty string
      */
     private String choose(String asked, String named) {
-        boolean isAnother = !asked.isEmpty() && !Currencies.isUsualSpelling(asked, stated());
-        String currency = isAnother ? asked : stated();
-        require(named, currency);
+        String currency = askedOrStated(asked);
+        refuseIf(Currencies.objection(named, currency));
         String chosen = currency.isEmpty() ? named : currency;
         return chosen.equals(stated())
                 ? chosen
@@ -69,7 +73,9 @@ public record ClusterCurrency(RingState ring) {
     public DirectoryCommand.Start settle(DirectoryCommand.Start start) {
         Item sale = start.sale();
         if (sale != null) {
-            String currency = choose(sale.sale().currency().strip(), start.currency());
+            String asked = sale.sale().currency().strip();
+            refuseIf(Currencies.listObjection(start.currency(), askedOrStated(asked)));
+            String currency = choose(asked, start.currency());
             return start.in("", Item.ofSale(sale.id(), sale.title(), sale.sale().withCurrency(currency)));
         }
         String own = currencyOfItem(start.itemId());
@@ -115,13 +121,13 @@ public record ClusterCurrency(RingState ring) {
 
     /** Checks the currency that stood beside the prices of a new item. It may be null. */
     public void checkNewItem(String named) {
-        require(Objects.requireNonNullElse(named, ""), stated());
+        refuseIf(Currencies.objection(Objects.requireNonNullElse(named, ""), stated()));
     }
 
     /** Checks an item from a file, which may have any word as its currency if the cluster has none. */
     public void checkImported(Item item) {
         if (!stated().isEmpty()) {
-            checkNewItem(item.currency());
+            refuseIf(Currencies.listObjection(item.currencyOrEmpty(), stated()));
         }
     }
 
@@ -132,7 +138,7 @@ public record ClusterCurrency(RingState ring) {
             checkNewItem(edit.currency());
             return edit;
         }
-        require(edit.currency(), own);
+        refuseIf(Currencies.objection(edit.currency(), own));
         return edit.withoutCurrency();
     }
 

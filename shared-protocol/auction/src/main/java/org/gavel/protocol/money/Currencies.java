@@ -79,6 +79,15 @@ public final class Currencies {
      * @param currency the currency in which it would count. If that is empty, any real currency is accepted.
      */
     public static Optional<String> objection(String name, String currency) {
+        return objectionTo("the amount", "it", name, currency);
+    }
+
+    /** Does the same for the currency that a list's cells or headers name. */
+    public static Optional<String> listObjection(String name, String currency) {
+        return objectionTo("the list", "all its prices", name, currency);
+    }
+
+    private static Optional<String> objectionTo(String subject, String toCorrect, String name, String currency) {
         if (name.isBlank() || (currency.isBlank() ? isRecognised(name) : isSpelling(name, currency))) {
             return Optional.empty();
         }
@@ -86,8 +95,8 @@ public final class Currencies {
         return Optional.of(
                 currency.isBlank()
                         ? UnicodeCharacters.quoted(name) + " is not a currency; write the number alone"
-                        : "the amount is not in " + expected + " but in " + UnicodeCharacters.quoted(name)
-                                + "; Gavel does not convert currencies, so give it in " + expected);
+                        : subject + " is not in " + expected + " but in " + UnicodeCharacters.quoted(name)
+                                + "; Gavel does not convert currencies, so give " + toCorrect + " in " + expected);
     }
 
     /**
