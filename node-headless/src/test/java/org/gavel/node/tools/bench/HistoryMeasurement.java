@@ -50,10 +50,7 @@ public final class HistoryMeasurement {
         say(SaleWord.begin()).join();
     }
 
-    /**
-     * The arguments are the name of a cluster on loopback and its discovery port. A third, {@code --no-pages}, suits
-     * version 0.6.
-     */
+    /** The arguments are the name of a cluster on loopback and its discovery port. */
     public static void main(String[] args) throws IOException {
         try (GavelClient client = GavelClient.open(
                 BindAddress.resolve("loopback"),
@@ -65,9 +62,7 @@ public final class HistoryMeasurement {
                     .join());
             for (int lines : new int[] {10_000, 100_000}) {
                 run.fillTo(lines);
-                if (args.length == 2) {
-                    System.out.println(lines + " lines: a first page takes " + run.medianPageUs() + " µs");
-                }
+                System.out.println(lines + " lines: a first page takes " + run.medianPageUs() + " µs");
             }
             System.out.println("Read the nodes' memory, and press Enter to end the sale.");
             System.in.read();
