@@ -44,7 +44,7 @@ final class SimulationTruth {
             return runs(node) && running.get(node).role() == role;
         }
 
-        /** A manager may be one too, and is drawn as one in that auction's election. */
+        /** Returns true if the node follows an auctioneer. The manager can be such a node, whatever its role says. */
         boolean isFollower(Uid node) {
             return runs(node) && running.get(node).follows();
         }

@@ -210,8 +210,8 @@ final class FollowerReplacement implements Staffing {
     }
 
     /**
-     * Returns true if a new auctioneer would leave the votes to followers of which one has acknowledged nothing since.
-     * That one's disk may hang, and the group would then survive no further failure.
+     * Returns true if this auctioneer would stop being an acceptor before each of the wanted acceptors has acknowledged
+     * an entry to it. The disk of one that has not may be hanging, and the group would then survive no further failure.
      */
     private boolean givesOwnVoteUpTooSoon(List<Acceptor> wanted) {
         Acceptor own = new Acceptor(context.self(), log.logId());

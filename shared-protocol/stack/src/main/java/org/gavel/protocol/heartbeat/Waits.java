@@ -23,8 +23,7 @@ public record Waits(HeartbeatSettings settings, int members, long roundTripMs, l
     private static final int STALL_MARGIN = 5;
     /**
      * A machine that has only just become slow has shown a single delay, and one stall in sixteen exceeds fifteen times
-     * that. So little evidence may add only half of the base patience, including the millisecond by which each round is
-     * rounded up.
+     * that.
      */
     private static final int FIRST_STALL_MARGIN = 15;
     /** No member's message is taken to cost more than this. */
@@ -102,6 +101,8 @@ public record Waits(HeartbeatSettings settings, int members, long roundTripMs, l
         long ownStallMs = STALL_MARGIN * latenessMs;
         long creditedMs = isReplaceable ? Math.min(peerLatenessMs, ownStallMs) : peerLatenessMs;
         long queueMs = Math.max(queueMs(), SENDERS_MIN * Math.min(busyMs, STEP_MS_MAX));
+        // A single delay is weak evidence, so it lengthens the probing by at most half. Each round of probes is rounded
+        // up to a whole millisecond, and that counts towards the half.
         long firstStallMs = Math.min(basePatienceMs() / 2 - ROUNDS_PER_PATIENCE, FIRST_STALL_MARGIN * latenessMs);
         long shortestMs =
                 basePatienceMs() + Math.max(firstStallMs, Math.min(basePatienceMs(), ownStallMs)) + 2 * queueMs;
