@@ -9,8 +9,11 @@ import java.util.stream.LongStream;
 import org.gavel.node.server.DatagramCount;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageType;
 import org.gavel.testing.TestProfile;
 import org.gavel.testing.TestSeed;
@@ -102,17 +105,42 @@ class HalfConnectedTest {
     void shouldStandBackAfterTwoFailoversHaveFailedOverDirectLinks(long seed) {
         settle(0, seed);
         SimulatedNode nominee = room.idleNodesByFallingId().get(0);
+        losePrepares(nominee);
+
+        room.manager().kill();
+
+        assertThat(world.runUntil(() -> world.manager() != null, 15_000)).isTrue();
+        assertThat(count("nominated", nominee.uid())).isEqualTo(2);
+    }
+
+    private void losePrepares(SimulatedNode nominee) {
         AtomicBoolean isPrepare = new AtomicBoolean();
         world.network()
                 .onSend(
                         sent -> sent.from() == nominee.host(),
                         sent -> isPrepare.set(DatagramCount.beginsWith(sent, MessageType.PREPARE)));
         world.network().cutWhen((from, to) -> from == nominee.host() && isPrepare.get());
+    }
+
+    /** It refuses such an epoch at once and asks nobody, so that says nothing about its signal. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldNotCountANominationForAnEpochThatItHasPromisedAsAFailover(long seed) {
+        settle(0, seed);
+        SimulatedNode nominee = room.idleNodesByFallingId().get(0);
+        NodeRef manager = room.manager().self();
+        ReplicatedGroup log = nominee.inside().ringGroup();
+        long managersLogId = room.manager().inside().ringGroup().logId();
+        Message prepare = new Message.Prepare(log.epoch() + 2, managersLogId, 0, 0, 0);
+        nominee.election().replacePreVote(start -> {});
+        losePrepares(nominee);
 
         room.manager().kill();
+        nominee.host().execute(() -> log.onMessage(manager.peer(), manager, prepare));
 
-        assertThat(world.runUntil(() -> world.manager() != null, 15_000)).isTrue();
-        assertThat(count("nominated", nominee.uid())).isEqualTo(2);
+        assertThat(world.runUntil(() -> world.manager() != null, 30_000)).isTrue();
+        assertThat(count("nominated", nominee.uid())).isEqualTo(3);
+        assertThat(count("candidate", nominee.uid())).isEqualTo(2);
     }
 
     /** The voters that it still reaches must all hear that it has no quorum, or they would defend it. */
