@@ -72,6 +72,9 @@ final class Failover {
     private final Set<Uid> refused = new HashSet<>();
     private final PromiseRecheck recheck = new PromiseRecheck();
 
+    /** The acceptors that have once been too late to repeat their promises. */
+    private final Set<Uid> skipped = new HashSet<>();
+
     /** The nonces that doubtful replicas had reported when the attempt began. */
     private final Map<PeerId, Long> nonces;
 
@@ -507,13 +510,14 @@ final class Failover {
 
     /**
      * Tries to do without the acceptors that have not repeated their promises in time, as if they were dead. Returns
-     * false if there are none, or if the other promises are too few.
+     * false if the other promises are too few, or if none is late for the first time. A late answer counts as a new
+     * promise, so two slow acceptors could otherwise replace each other for ever.
      */
     boolean skipLateAcceptors() {
         List<PromisedLog> late = promises.values().stream()
                 .filter(log -> recheck.awaits(log.node().uid()))
                 .toList();
-        if (late.isEmpty()) {
+        if (!skipped.addAll(late.stream().map(log -> log.node().uid()).toList())) {
             return false;
         }
         outcome.onProgress();

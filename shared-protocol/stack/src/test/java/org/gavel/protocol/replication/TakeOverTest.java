@@ -124,6 +124,35 @@ class TakeOverTest extends ScenarioLab {
         assertThat(n(4).group.isServing()).isTrue();
     }
 
+    /** The late answer of each slow acceptor arrives while the candidate is waiting for that of the other. */
+    @Test
+    void shouldGiveUpIfTwoAcceptorsRepeatTheirPromisesTooLateInTurns() {
+        five(47);
+        serve(5, 1);
+        c.run(50);
+        n(5).host.crash();
+        c.wires.lost = message -> message instanceof Message.Promise;
+        assertThat(c.takeOver(n(1), 2)).isFalse();
+        c.wires.lost = message -> message instanceof Message.Promise promise
+                && (deliverLate(promise, n(2), 900) || deliverLate(promise, n(3), 1_500));
+
+        n(4).run(() -> n(4).group.takeOver(3));
+        c.run(3_000);
+        assertThat(n(4).group.role()).isEqualTo(GroupStatus.Role.CANDIDATE);
+        c.run(7_000);
+
+        assertThat(n(4).group.role()).isEqualTo(GroupStatus.Role.FOLLOWER);
+    }
+
+    /** Returns true if the promise is from that node. It then reaches node 4 late, and after 2 s if it is repeated. */
+    private boolean deliverLate(Message.Promise promise, TestNode from, long firstDelayMs) {
+        boolean isItsPromise = promise.logId() == from.group.logId();
+        if (isItsPromise) {
+            n(4).host.schedule(promise.round() == 0 ? firstDelayMs : 2_000, () -> n(4).group.onMessage(from.ref.peer(), from.ref, promise));
+        }
+        return isItsPromise;
+    }
+
     @Test
     void shouldNotRepeatAPromiseAfterLeavingTheGroup() {
         threeOfFive(45);
