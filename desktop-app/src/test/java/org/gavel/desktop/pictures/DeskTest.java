@@ -88,6 +88,24 @@ class DeskTest {
     }
 
     @Test
+    void shouldSayBesideABillThatOpenLotsAreNotOnIt() {
+        serve("4");
+        studio.awaitText("#checkout-balances", "€60");
+        assertThat(TestWindow.call(() -> studio.shows("checkout-open-lots"))).isFalse();
+
+        SaleTerms terms = new SaleTerms(SaleWay.SILENT, 600_000, 0, 0, 0, "€", Steps.USUAL);
+        String late = studio.answer(house.startSale(SaleRequest.of("late", "Late", terms)))
+                .auctionId();
+        studio.answer(house.say(late, SaleWord.lots(List.of(aLot("1", "Vase").build()))));
+        studio.answer(house.say(late, SaleWord.begin()));
+        studio.passUntil("the note is shown", () -> studio.shows("checkout-open-lots"));
+        studio.awaitText("#checkout-open-lots", "Some lots are still open");
+
+        studio.answer(house.say(late, SaleWord.closeLots("")));
+        studio.passUntil("the note is gone", () -> !studio.shows("checkout-open-lots"));
+    }
+
+    @Test
     void shouldMergeANamesakeTakeAPartAndAskBeforeUnpaidLotsLeave() {
         serve("4");
         studio.awaitText("#checkout-namesake", "Same name: Ada (5)");

@@ -232,6 +232,10 @@ public final class CheckoutCommand extends EntryCommand {
         if (!json() && !contacts.text(guest).isEmpty()) {
             out("Contact: " + contacts.text(guest));
         }
+        noteOpenLots(ledger);
+    }
+
+    private void noteOpenLots(Ledger ledger) {
         if (!json() && ledger.hasOpenLots()) {
             notice(Ledger.OPEN_LOTS_ARE_UNBILLED);
         }
@@ -250,6 +254,7 @@ public final class CheckoutCommand extends EntryCommand {
             out(Plurals.count(unpaid.size(), "unpaid bill") + ", "
                     + LedgerTables.amounts(Ledger.totals(unpaid, Bill::balanceCents)) + " due");
         }
+        noteOpenLots(ledger);
         completeness.warn(ledger);
     }
 

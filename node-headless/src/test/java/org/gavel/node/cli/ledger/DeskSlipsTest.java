@@ -65,6 +65,7 @@ class DeskSlipsTest {
         assertThat(desk.run(REFUSED, "checkout 9 --paid cash")).contains("owes nothing; take no money now", caveat);
         assertThat(desk.run("checkout 9")).contains("owes nothing", caveat);
         assertThat(desk.run("checkout 4 --paid cash")).contains("Paid 50.00", caveat);
+        assertThat(desk.run("checkout")).contains(caveat);
 
         desk.run("clerk late-2 close all");
         desk.world.run(5_000);
