@@ -267,7 +267,6 @@ public final class RingPane extends Pane {
         }
     }
 
-    /** The label takes the top left corner, unless the heading of a partition's side is there. */
     /** Says on the mark of a replay how long ago the step on show was. */
     public void dateReplay(long agoMs) {
         String age = ", "
@@ -280,6 +279,7 @@ public final class RingPane extends Pane {
         }
     }
 
+    /** The label takes the top left corner, unless the heading of a partition's side is there. */
     private Bounds placeReplay() {
         replay.dress("Slow-motion replay" + replayAge, "replay-label");
         replay.autosize();
