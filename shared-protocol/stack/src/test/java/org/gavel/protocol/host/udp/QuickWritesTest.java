@@ -24,6 +24,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the writes that a host's own thread makes, above all those that hang or fail. */
@@ -150,6 +151,10 @@ class QuickWritesTest implements DatagramReceiver {
     }
 
     @Test
+    @DisabledIfEnvironmentVariable(
+            named = "WINEHOMEDIR",
+            matches = ".+",
+            disabledReason = "Wine 8 corrupts its heap if a selector is closed while another thread's poll is pending")
     void shouldCloseWhileAWriteHangs() throws Exception {
         CompletableFuture<Void> hanging = writeUntil(diskContinues::acquireUninterruptibly);
 
