@@ -61,12 +61,12 @@ class VerbatimArgumentsTest {
     @Test
     void shouldNotReadAFileThatAWordNames() throws IOException {
         String word = nameOfAFileAfterAnAtSign();
-        program.run("status", "--as", word);
-        assertThat(program.opened.as()).isEqualTo(word);
-
+        program.run("leave", word);
         program.input = "leave '" + word + "'\n";
         program.run("client");
-        assertThat(program.house.asked).last().asString().isEqualToIgnoringCase("leave " + word);
+
+        assertThat(program.house.asked).hasSize(2).allSatisfy(request -> assertThat(request)
+                .isEqualToIgnoringCase("leave " + word));
     }
 
     @Test

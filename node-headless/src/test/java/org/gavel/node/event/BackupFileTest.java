@@ -87,7 +87,10 @@ class BackupFileTest {
         assertThatThrownBy(() -> store(file, WORDS))
                 .isInstanceOf(EventException.class)
                 .hasMessageContainingAll(words);
-        assertThat(files(home)).isEmpty();
+        // Where the system has no machine ID, Gavel keeps one of its own in the home folder.
+        assertThat(files(home))
+                .filteredOn(left -> !left.getFileName().toString().startsWith("machine-id"))
+                .isEmpty();
     }
 
     private Path copy(byte[] bytes) throws IOException {
