@@ -99,7 +99,7 @@ class DeskTest {
         studio.answer(house.say(late, SaleWord.lots(List.of(aLot("1", "Vase").build()))));
         studio.answer(house.say(late, SaleWord.begin()));
         studio.passUntil("the note is shown", () -> studio.shows("checkout-open-lots"));
-        studio.awaitText("#checkout-open-lots", "Some lots are still open");
+        studio.awaitText("#checkout-open-lots", "Bidding is still open in 'Late'");
 
         studio.answer(house.say(late, SaleWord.closeLots("")));
         studio.passUntil("the note is gone", () -> !studio.shows("checkout-open-lots"));

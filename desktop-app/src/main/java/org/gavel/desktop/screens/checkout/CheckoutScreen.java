@@ -39,7 +39,6 @@ import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.ledger.Guest;
-import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.text.Digits;
 import org.gavel.protocol.text.Plurals;
@@ -446,8 +445,9 @@ public final class CheckoutScreen implements Screen {
         namesake.setText(ReadingOrder.leftToRight("Same name: "
                 + namesakes.stream().limit(NAMESAKES_MAX).map(Guest::label).collect(Collectors.joining(", "))
                 + ". If this is one person, press " + CheckoutKey.MERGE.keyName() + " to merge the bills."));
-        openLots.setText(Ledger.OPEN_LOTS_ARE_UNBILLED);
-        Visibility.show(source.ledger().hasOpenLots(), openLots);
+        String stillOpen = source.ledger().openLotsNote().orElse("");
+        openLots.setText(ReadingOrder.leftToRight(stillOpen));
+        Visibility.show(!stillOpen.isEmpty(), openLots);
         collected.setText(shown.collection().text());
         collected.getStyleClass().setAll("label", "chip", shown.collection().style());
         Visibility.show(!shown.collection().text().isEmpty(), collected);

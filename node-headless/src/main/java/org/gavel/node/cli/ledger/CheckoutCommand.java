@@ -236,8 +236,8 @@ public final class CheckoutCommand extends EntryCommand {
     }
 
     private void noteOpenLots(Ledger ledger) {
-        if (!json() && ledger.hasOpenLots()) {
-            notice(Ledger.OPEN_LOTS_ARE_UNBILLED);
+        if (!json()) {
+            ledger.openLotsNote().ifPresent(this::notice);
         }
     }
 

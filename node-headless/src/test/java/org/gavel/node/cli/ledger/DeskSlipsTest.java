@@ -57,9 +57,9 @@ class DeskSlipsTest {
 
     @Test
     void shouldSayThatOpenLotsAreOnNoBillYet() {
-        String caveat = "Some lots are still open";
-        assertThat(desk.run("checkout 4")).doesNotContain(caveat);
-        desk.run("sell @lots.csv --way silent --each 1h --name late");
+        String caveat = "Bidding is still open in 'Late'";
+        assertThat(desk.run("checkout 4")).doesNotContain("still open");
+        desk.run("sell @lots.csv --way silent --each 1h --name late --title Late");
         desk.run("clerk late-2 #3 9 5");
 
         assertThat(desk.run(REFUSED, "checkout 9 --paid cash")).contains("owes nothing; take no money now", caveat);

@@ -285,7 +285,7 @@ public final class Changes {
             throw new LedgerException(
                     Kind.NOTHING_TO_DO,
                     guest.label() + (paid ? " has already paid" : " owes nothing") + "; take no money"
-                            + (ledger.hasOpenLots() ? " now. " + Ledger.OPEN_LOTS_ARE_UNBILLED : ""));
+                            + ledger.openLotsNote().map(note -> " now. " + note).orElse(""));
         }
         return payment(guest, method, due);
     }

@@ -26,10 +26,6 @@ import org.gavel.protocol.text.Names;
 public final class Ledger {
     public static final Ledger EMPTY = of(List.of(), List.of());
 
-    /** What a desk is told about a bill while {@link #hasOpenLots} is true. */
-    public static final String OPEN_LOTS_ARE_UNBILLED =
-            "Some lots are still open, and are billed to their high bidders only when they close.";
-
     private final List<SaleResult> sales;
     private final List<LedgerEntry> entries;
     private final List<CheckedIn> checkedIn;
@@ -213,12 +209,18 @@ public final class Ledger {
         return sales;
     }
 
-    /** Returns true if guests can still win lots on which the bidding has begun, so that their bills may grow. */
-    public boolean hasOpenLots() {
-        return sales.stream()
+    /** Returns a sentence for the desk while guests can still win open lots, so that their bills may grow. */
+    public Optional<String> openLotsNote() {
+        List<SaleResult> open = sales.stream()
                 .filter(sale -> !isExcluded(sale.saleId()))
-                .flatMap(sale -> sale.lots().stream())
-                .anyMatch(lot -> lot.state() == SaleResult.State.OPEN && !lot.fixedPrice());
+                .filter(sale ->
+                        sale.lots().stream().anyMatch(lot -> lot.state() == SaleResult.State.OPEN && !lot.fixedPrice()))
+                .toList();
+        String others = open.size() > 1 ? " and " + (open.size() - 1) + " more" : "";
+        return open.stream()
+                .findFirst()
+                .map(first -> "Bidding is still open in " + saleName(first.saleId()) + others
+                        + ", and a lot is billed only when it closes.");
     }
 
     public boolean isExcluded(String saleId) {
