@@ -347,7 +347,8 @@
             </execution>
           </executions>
         </plugin>
-        <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.2.0</version></plugin>
+        <!-- 3.2.0 prints a warning for every Maven property when an execution exports its own. -->
+        <plugin><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
         <plugin>
           <artifactId>maven-checkstyle-plugin</artifactId><version>3.6.0</version>
           <!-- .ci/lint says which files. -->
