@@ -60,13 +60,15 @@ class VerbatimArgumentsTest {
 
     @Test
     void shouldNotReadAFileThatAWordNames() throws IOException {
+        // A temporary file's path may be too long for a bidder's name.
+        assertThat(Path.of("pom.xml")).isRegularFile();
+        program.run("status", "--as", "@pom.xml");
+        assertThat(program.opened.as()).isEqualTo("@pom.xml");
+
         String word = nameOfAFileAfterAnAtSign();
-        program.run("leave", word);
         program.input = "leave '" + word + "'\n";
         program.run("client");
-
-        assertThat(program.house.asked).hasSize(2).allSatisfy(request -> assertThat(request)
-                .isEqualToIgnoringCase("leave " + word));
+        assertThat(program.house.asked).last().asString().isEqualToIgnoringCase("leave " + word);
     }
 
     @Test

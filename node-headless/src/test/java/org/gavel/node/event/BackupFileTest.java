@@ -88,9 +88,7 @@ class BackupFileTest {
                 .isInstanceOf(EventException.class)
                 .hasMessageContainingAll(words);
         // Where the system has no machine ID, Gavel keeps one of its own in the home folder.
-        assertThat(files(home))
-                .filteredOn(left -> !left.getFileName().toString().startsWith("machine-id"))
-                .isEmpty();
+        assertThat(files(home)).map(left -> left.getFileName().toString()).isSubsetOf("machine-id", "machine-id.lock");
     }
 
     private Path copy(byte[] bytes) throws IOException {
