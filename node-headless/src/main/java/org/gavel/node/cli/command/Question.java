@@ -5,6 +5,10 @@ import java.util.Locale;
 import org.gavel.node.cli.options.StandardInput;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.client.prompts.Assessment;
+import org.gavel.node.client.prompts.Entry;
+import org.gavel.protocol.money.AmountNotation;
+import org.gavel.protocol.text.PlainText;
 
 /** Asks a person before something that cannot be taken back. */
 public final class Question {
@@ -18,6 +22,29 @@ public final class Question {
         if (!isYes(context, risk, deed)) {
             throw new CliException(ExitCode.REFUSED, "cancelled: you did not answer yes");
         }
+    }
+
+    /**
+     * Returns if the entry has no doubt, or if somebody has confirmed it.
+     *
+     * @param yes true if the command has {@code --yes}
+     * @throws CliException usage if a script runs the command, refused if the person says no
+     */
+    public static void confirm(CommandContext context, boolean yes, Entry entry) {
+        Assessment assessment = entry.assess(AmountNotation.TERMINAL);
+        if (yes || !assessment.isDoubtful()) {
+            return;
+        }
+        String reasons = PlainText.line(assessment.reasons());
+        if (!isWelcome(context)) {
+            throw needsYes(reasons);
+        }
+        ask(context, reasons, PlainText.line(assessment.question()));
+    }
+
+    /** Returns the failure of a script that would have to answer a question. */
+    public static CliException needsYes(String risk) {
+        return CliException.usage(risk + " This command cannot ask for confirmation here; add --yes if you are sure.");
     }
 
     /** Asks like {@link #ask}, where a no is not a failure. */
@@ -42,7 +69,7 @@ public final class Question {
     /** Before anything is sent: whoever cannot be asked has to say so beforehand. */
     public static void requireSomebody(CommandContext context, String risk) {
         if (!(context.shell() == null ? context.interactive() : context.shell().canAsk())) {
-            throw CliException.usage(risk + " This command cannot ask for confirmation here; add --yes if you are sure.");
+            throw needsYes(risk);
         }
     }
 
