@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>org.gavel</groupId>
   <artifactId>gavel</artifactId>
-  <version>0.10.0</version>
+  <version>0.11.0</version>
   <packaging>pom</packaging>
   <name>Gavel</name>
   <description>A fault-tolerant auction house for the machines of a LAN</description>

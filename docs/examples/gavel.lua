@@ -3,7 +3,7 @@
 -- MessageCodec define the layout.
 local gavel = Proto("gavel", "Gavel")
 
-local VERSION = 29
+local VERSION = 30
 local MAGIC, SURVEY_MAGIC = 0x6A7E, 0x6A7F
 local PREFIX_BYTES, HEADER_BYTES, FRAME_BYTES, FRAGMENT_BYTES = 20, 100, 13, 12
 local COMPRESSED = 0x80000000 -- This bit of the fields' length says that the entries after them are compressed.

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.gavel.node.verification.linearizability.HistoryClock.RelativeTimes;
 import org.gavel.node.verification.linearizability.HistoryEvent.Type;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -167,7 +168,8 @@ final class HistoryReader {
             unanswered(before);
         }
         long amountCents = event.op().isBid() ? event.value().cents("amount") : 0;
-        SaleArguments sale = event.op().isClerks() || event.value().has("paddle") || event.value().has("count") ? SaleArguments.of(event.value()) : null;
+        SaleArguments sale = event.op().isClerks() || event.value().has("paddle") || event.value().has("count")
+                || event.value().has(SaleWord.BELOW_ASKING_FIELD) ? SaleArguments.of(event.value()) : null;
         open.put(key, new Open(event.process(), event.op(), event.auction(), event.client(), amountCents, line, false, sale));
         draft(event.auction());
     }

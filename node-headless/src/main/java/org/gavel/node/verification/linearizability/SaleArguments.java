@@ -3,6 +3,7 @@ package org.gavel.node.verification.linearizability;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -14,8 +15,10 @@ import org.gavel.protocol.wire.MalformedException;
  * @param listed the terms in a list of lots, by lot number
  * @param holder the paddle's holder if the answer names one, or {@code Uid.NOBODY}
  * @param count how many a purchase asks for; otherwise 1
+ * @param isBelowAsking whether a clerk has confirmed the bid below the asking price
  */
-record SaleArguments(String lot, int paddle, Map<String, LotTerms> listed, Uid holder, long count) {
+record SaleArguments(
+        String lot, int paddle, Map<String, LotTerms> listed, Uid holder, long count, boolean isBelowAsking) {
     static final int LOTS_MAX = 10_000;
     private static final int PADDLE_MAX = 1_000_000;
 
@@ -29,7 +32,13 @@ record SaleArguments(String lot, int paddle, Map<String, LotTerms> listed, Uid h
             listed.put(key(one.text("lot", HistoryValue.NAME_CHARS_MAX)), LotTerms.of(one));
         }
         int paddle = (int) Math.max(0, Math.min(in.numberOr("paddle", 0), PADDLE_MAX));
-        return new SaleArguments(lotOf(in), paddle, listed, Uid.NOBODY, in.numberOr("count", 1));
+        return new SaleArguments(
+                lotOf(in),
+                paddle,
+                listed,
+                Uid.NOBODY,
+                in.numberOr("count", 1),
+                in.flagOr(SaleWord.BELOW_ASKING_FIELD, false));
     }
 
     /** Returns the lot that a call or an answer names, or an empty string. */
@@ -45,6 +54,7 @@ record SaleArguments(String lot, int paddle, Map<String, LotTerms> listed, Uid h
                 paddle,
                 listed,
                 answer.party(answer.has("by") ? "by" : "leader"),
-                count);
+                count,
+                isBelowAsking);
     }
 }

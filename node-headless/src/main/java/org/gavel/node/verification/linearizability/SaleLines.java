@@ -73,6 +73,8 @@ final class SaleLines {
                 command.paddle() > 0 ? command.paddle() : null,
                 "count",
                 command.count() == 1 ? null : command.count(),
+                SaleWord.BELOW_ASKING_FIELD,
+                command.isBelowAsking() ? true : null,
                 "lots",
                 listed.isEmpty() ? null : listed.stream().map(LotTerms::toJson).toList());
     }

@@ -236,7 +236,7 @@ final class SaleObjects {
                         o.answer(),
                         o.invokedAt(),
                         o.returnedAt(),
-                        new SaleArguments(lot, 0, Map.of(lot, o.sale().listed().get(lot)), Uid.NOBODY, 1));
+                        new SaleArguments(lot, 0, Map.of(lot, o.sale().listed().get(lot)), Uid.NOBODY, 1, false));
     }
 
     private Operation attributeToPaddleHolder(Operation o) {

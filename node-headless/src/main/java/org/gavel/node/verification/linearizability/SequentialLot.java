@@ -108,8 +108,9 @@ final class SequentialLot implements SequentialObject<LotPosition> {
     private LotPosition bid(LotPosition at, Operation bid) {
         boolean open =
                 at.is(Phase.OPEN) && !at.paused() && !at.over() && (bid.op() == Op.BID || sale.way() != SaleWay.LIVE);
-        Move move = open && count(bid) == 1
-                ? prices(at).apply(at.now(), bid.op().bidKind(), bid.client(), bid.amountCents())
+        Lead met = isBelowAsking(bid) ? at.now().askingAnyRaise() : at.now();
+        Move move = open && count(bid) == 1 && hasNoForbiddenMark(bid)
+                ? prices(at).apply(met, bid.op().bidKind(), bid.client(), bid.amountCents())
                 : null;
         Answer answer = bid.answer();
         boolean accepted = move != null
@@ -124,6 +125,14 @@ final class SequentialLot implements SequentialObject<LotPosition> {
         return accepted && bid.op() == Op.BUY_NOW ? after.withPhase(Phase.SOLD) : after;
     }
 
+    private static boolean isBelowAsking(Operation bid) {
+        return bid.sale() != null && bid.sale().isBelowAsking();
+    }
+
+    private boolean hasNoForbiddenMark(Operation bid) {
+        return !isBelowAsking(bid) || bid.op() == Op.BID && bid.sale().paddle() > 0 && sale.way() == SaleWay.LIVE;
+    }
+
     private static long count(Operation bid) {
         return bid.sale() == null ? 1 : bid.sale().count();
     }
@@ -135,6 +144,7 @@ final class SequentialLot implements SequentialObject<LotPosition> {
                 && !at.paused()
                 && !at.over()
                 && bid.op() == Op.BUY_NOW
+                && hasNoForbiddenMark(bid)
                 && bid.amountCents() == at.terms().pricing().openingCents()
                 && count >= 1
                 && count <= Purchases.PER_ORDER_MAX

@@ -25,6 +25,11 @@ public record Lead(long priceCents, Uid bidder, long bids, long minimumCents, lo
         return Math.max(priceCents, maximumCents);
     }
 
+    /** Returns the state that a bid meets if a clerk has confirmed it below the asking price. */
+    public Lead askingAnyRaise() {
+        return new Lead(priceCents, bidder, bids, bids == 0 ? 1 : priceCents + 1, maximumCents);
+    }
+
     public Lead withMaximum(long cents) {
         return new Lead(priceCents, bidder, bids, minimumCents, cents);
     }

@@ -118,6 +118,19 @@ class SaleHistoriesTest {
     }
 
     @Test
+    void shouldAllowABidBelowTheAskingPriceOnlyIfAClerkHasConfirmedIt() throws Exception {
+        listAndOpen("live");
+        addCall("clara", "bid", "evening-1/12", ",\"amount\":8,\"paddle\":1,\"belowAsking\":true", "accepted");
+        addCall("clara", "bid", "evening-1/12", ",\"amount\":8,\"paddle\":2,\"belowAsking\":true", "rejected");
+        addCall("ana", "bid", "evening-1/12", ",\"amount\":8.25,\"belowAsking\":true", "rejected");
+        addCall("clara", "bid", "evening-1/12", ",\"amount\":8.25,\"paddle\":2,\"belowAsking\":true", "accepted");
+        assertValid();
+
+        addCall("clara", "bid", "evening-1/12", ",\"amount\":8.50,\"paddle\":1", "accepted");
+        assertViolation("12", "8.50 was accepted");
+    }
+
+    @Test
     void shouldFindABidOnALotThatWasRemoved() throws Exception {
         lines.set(0, lines.get(0).replace("live", "silent"));
         addCall("clara", "lots", "evening-1", ",\"lots\":[{\"lot\":\"12\"},{\"lot\":\"13\"}]", "accepted");
@@ -272,8 +285,10 @@ class SaleHistoriesTest {
                                             SaleWord.next(""),
                                             SaleWord.pause(),
                                             SaleWord.resume(),
-                                            SaleWord.resume())
-                                    .get(random.nextInt(6));
+                                            SaleWord.resume(),
+                                            SaleWord.bid("1", random.nextLong(3_000), 7)
+                                                    .belowAsking())
+                                    .get(random.nextInt(7));
             int place = i;
             recorder.say(
                     "evening-1",

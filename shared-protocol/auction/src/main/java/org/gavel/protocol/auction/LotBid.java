@@ -6,12 +6,21 @@ import java.util.Optional;
  * A bid, maximum or buy-now on an open lot. A sale and its replay both decide it here, so that they cannot differ.
  *
  * @param partnerInLead the high bidder's paddle if that is another paddle of this bidder's bill, and otherwise 0
+ * @param isBelowAsking see {@link SaleWord#belowAsking}
  */
 public record LotBid(
-        LotState lot, PriceRules prices, Participant bidder, BidKind kind, long amountCents, int partnerInLead) {
+        LotState lot,
+        PriceRules prices,
+        Participant bidder,
+        BidKind kind,
+        long amountCents,
+        int partnerInLead,
+        boolean isBelowAsking) {
     /** Returns the reason for rejecting the amount, or an empty result. */
     public Optional<Reason> check() {
-        Optional<Reason> fault = prices.check(kind, lot.standing(), bidder.uid(), amountCents);
+        Optional<Reason> fault = isBelowAsking
+                ? prices.checkBelowAsking(lot.standing(), bidder.uid(), amountCents)
+                : prices.check(kind, lot.standing(), bidder.uid(), amountCents);
         // All participants see a rejected plain bid, so its fate must not depend on the secret maximum.
         boolean isNeedless = kind == BidKind.BID || kind == BidKind.MAXIMUM && amountCents <= lot.maximumCents();
         return fault.isEmpty() && partnerInLead != 0 && isNeedless

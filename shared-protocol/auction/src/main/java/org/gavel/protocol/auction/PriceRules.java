@@ -83,6 +83,16 @@ public record PriceRules(long reserveCents, long buyNowCents, long incrementCent
                         : buyNowFault(standing, amountCents));
     }
 
+    /** Checks a bid that a clerk has confirmed {@link SaleWord#belowAsking below the asking price}. */
+    Optional<Reason> checkBelowAsking(Standing standing, Uid bidder, long amountCents) {
+        if (amountCents < 1 || amountCents >= standing.minimumCents() || amountCents > Money.AMOUNT_CENTS_MAX) {
+            return check(BidKind.BID, standing, bidder, amountCents);
+        }
+        return standing.bids() > 0 && amountCents <= standing.priceCents()
+                ? Optional.of(ReasonCode.NOT_ABOVE_HIGH_BID.with(amountCents, standing.priceCents()))
+                : Optional.empty();
+    }
+
     private static Reason maximumFault(Standing standing, Uid bidder, long amountCents) {
         if (amountCents > Money.AMOUNT_CENTS_MAX) {
             return ReasonCode.AMOUNT_TOO_LARGE.with(Money.AMOUNT_CENTS_MAX, standing.minimumCents());

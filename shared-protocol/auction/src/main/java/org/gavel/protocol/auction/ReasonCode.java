@@ -56,6 +56,11 @@ public enum ReasonCode {
             "bid-too-low",
             "{0:money} is not enough: the price is {1:money} and the increment is {2:money}; "
                     + "bid at least {3:money}"),
+    NOT_ABOVE_HIGH_BID(
+            "not-above-high-bid", "{0:money} does not beat the high bid of {1:money}; enter a higher amount"),
+    BELOW_ASKING_NOT_ALLOWED(
+            "below-asking-not-allowed",
+            "only a clerk's bid for a paddle in a live sale can be below the asking price; place an ordinary bid"),
 
     // Maxima and buy now. No reason mentions a maximum, because all participants receive it.
     PLAIN_BIDS_ONLY("plain-bids-only", "a live sale has no maximum bids and no buy now; place an ordinary bid"),

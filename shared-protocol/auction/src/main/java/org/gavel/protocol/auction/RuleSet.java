@@ -34,9 +34,14 @@ public enum RuleSet {
      * A sold lot keeps its winner's claim against paper bids, and a premium is rounded to whole units in every currency
      * that has no decimals.
      */
-    FORMAT_21(21);
+    FORMAT_21(21),
+    /**
+     * A clerk of a live sale can confirm a bid below the asking price. A block ends a guest's maxima on sold lots too,
+     * and a finished sale keeps the maxima of its passed lots.
+     */
+    FORMAT_22(22);
 
-    public static final RuleSet CURRENT = FORMAT_21;
+    public static final RuleSet CURRENT = FORMAT_22;
 
     /** The field that holds the {@link #number} in entries, snapshots and histories. */
     public static final String FIELD = "rules";

@@ -22,6 +22,7 @@ import org.gavel.protocol.wire.MalformedException;
  * @param atMs the closing time that {@code closes} sets, in ms since 1970; otherwise 0
  * @param sentAtMs the sender's clock in ms since 1970, which the client adds to {@code begin} and {@code closes}
  * @param namedCurrency the currency that stood beside the amount or the lots' prices, or an empty string
+ * @param isBelowAsking see {@link #belowAsking}
  */
 public record SaleWord(
         String type,
@@ -34,7 +35,8 @@ public record SaleWord(
         int count,
         long atMs,
         long sentAtMs,
-        String namedCurrency) {
+        String namedCurrency,
+        boolean isBelowAsking) {
     /** The maximum number of lots in a sale. A long evening sells about 800. */
     public static final int LOTS_MAX = 1_000;
     /**
@@ -53,13 +55,16 @@ public record SaleWord(
     /** The maximum length of a reason. */
     public static final int TEXT_CHARS_MAX = 200;
 
+    /** The field that marks a bid as {@link #belowAsking}, in log entries and in histories. */
+    public static final String BELOW_ASKING_FIELD = "belowAsking";
+
     public SaleWord {
         lots = List.copyOf(lots);
     }
 
     private static SaleWord command(
             SaleAction action, String lot, int paddle, long amountCents, String text, List<SaleLot> lots) {
-        return new SaleWord(action.word(), lot, paddle, amountCents, text, lots, 0, 1, 0, 0, "");
+        return new SaleWord(action.word(), lot, paddle, amountCents, text, lots, 0, 1, 0, 0, "", false);
     }
 
     /** Creates a command that needs no more than a lot and a text, either of which may be empty. */
@@ -94,7 +99,7 @@ public record SaleWord(
      * Ends an auction of one item now, as if its time were up. Only its seller may, or anybody if the house sells it.
      */
     public static SaleWord endEarly() {
-        return new SaleWord(EntryKind.END_EARLY.word(), "", 0, 0, "", List.of(), 0, 1, 0, 0, "");
+        return new SaleWord(EntryKind.END_EARLY.word(), "", 0, 0, "", List.of(), 0, 1, 0, 0, "", false);
     }
 
     /** Opens the first lot, or all lots of a silent sale. */
@@ -151,7 +156,7 @@ public record SaleWord(
      * @param byMs positive for a later end, negative for an earlier one
      */
     public static SaleWord moveEnd(String lot, long byMs) {
-        return new SaleWord(SaleAction.MOVE_END.word(), lot, 0, 0, "", List.of(), byMs, 1, 0, 0, "");
+        return new SaleWord(SaleAction.MOVE_END.word(), lot, 0, 0, "", List.of(), byMs, 1, 0, 0, "", false);
     }
 
     /**
@@ -161,7 +166,7 @@ public record SaleWord(
      * @param atMs in ms since 1970
      */
     public static SaleWord closes(long atMs) {
-        return new SaleWord(SaleAction.CLOSES.word(), "", 0, 0, "", List.of(), 0, 1, atMs, 0, "");
+        return new SaleWord(SaleAction.CLOSES.word(), "", 0, 0, "", List.of(), 0, 1, atMs, 0, "", false);
     }
 
     /** Changes the sale's title, which is possible until its first bid or purchase. */
@@ -259,7 +264,7 @@ public record SaleWord(
 
     /** Creates a bid of any kind. */
     public static SaleWord bid(BidKind kind, String lot, long amountCents, int paddle) {
-        return new SaleWord(kind.type(), lot, paddle, amountCents, "", List.of(), 0, 1, 0, 0, "");
+        return new SaleWord(kind.type(), lot, paddle, amountCents, "", List.of(), 0, 1, 0, 0, "", false);
     }
 
     /**
@@ -306,7 +311,8 @@ public record SaleWord(
                 count,
                 atMs,
                 sentAtMs,
-                namedCurrency);
+                namedCurrency,
+                isBelowAsking);
     }
 
     /**
@@ -314,18 +320,52 @@ public record SaleWord(
      * it unless that is a spelling of the auction's currency.
      */
     public SaleWord in(String currency) {
-        return new SaleWord(type, lot, paddle, amountCents, text, lots, byMs, count, atMs, sentAtMs, currency);
+        return new SaleWord(
+                type, lot, paddle, amountCents, text, lots, byMs, count, atMs, sentAtMs, currency, isBelowAsking);
     }
 
     /** Returns this command for another lot. */
     public SaleWord withLot(String number) {
-        return new SaleWord(type, number, paddle, amountCents, text, lots, byMs, count, atMs, sentAtMs, namedCurrency);
+        return new SaleWord(
+                type,
+                number,
+                paddle,
+                amountCents,
+                text,
+                lots,
+                byMs,
+                count,
+                atMs,
+                sentAtMs,
+                namedCurrency,
+                isBelowAsking);
     }
 
     /** Returns this {@link #buyNow} for several of a lot with a fixed price. It buys all of them or none. */
     public SaleWord times(int otherCount) {
         return new SaleWord(
-                type, lot, paddle, amountCents, text, lots, byMs, otherCount, atMs, sentAtMs, namedCurrency);
+                type,
+                lot,
+                paddle,
+                amountCents,
+                text,
+                lots,
+                byMs,
+                otherCount,
+                atMs,
+                sentAtMs,
+                namedCurrency,
+                isBelowAsking);
+    }
+
+    /**
+     * Returns this bid as one that a clerk has confirmed although it is below the asking price. It then only has to be
+     * above the high bid, or above zero if there is none. A sale rejects the mark unless it is live, and the command is
+     * a plain bid for a paddle.
+     */
+    public SaleWord belowAsking() {
+        return new SaleWord(
+                type, lot, paddle, amountCents, text, lots, byMs, count, atMs, sentAtMs, namedCurrency, true);
     }
 
     /** Returns this command with the sender's clock, if it is one that needs it. */
@@ -333,7 +373,18 @@ public record SaleWord(
         boolean needsClock = action() == SaleAction.BEGIN || action() == SaleAction.CLOSES;
         return needsClock
                 ? new SaleWord(
-                        type, lot, paddle, amountCents, text, lots, byMs, count, atMs, wallClockMs, namedCurrency)
+                        type,
+                        lot,
+                        paddle,
+                        amountCents,
+                        text,
+                        lots,
+                        byMs,
+                        count,
+                        atMs,
+                        wallClockMs,
+                        namedCurrency,
+                        isBelowAsking)
                 : this;
     }
 
@@ -360,6 +411,7 @@ public record SaleWord(
             bid = paddle == 0 ? bid : bid.field("paddle", paddle);
             bid = name == null ? bid : bid.field("name", name);
             bid = count == 1 ? bid : bid.field(BidDetails.COUNT_FIELD, count);
+            bid = isBelowAsking ? bid.field(BELOW_ASKING_FIELD, true) : bid;
             return (text.isEmpty() ? bid : bid.field("note", text)).bytes();
         }
         return JsonFields.bytes(Json.object(
@@ -398,7 +450,8 @@ public record SaleWord(
                 countIn(in),
                 Math.max(0, in.numberOr("atMs", 0L)),
                 Math.max(0, in.numberOr("sentAtMs", 0L)),
-                "");
+                "",
+                in.flagOr(BELOW_ASKING_FIELD, false));
     }
 
     /** Reads a count. One that is out of range stays so. */

@@ -28,7 +28,7 @@ class AuctionEventTest {
         state.apply(
                 0, CommandId.NONE, AuctionCommand.open(new AuctionTerms("fair-1", sale, CLERK, "Clara", 100_000, 0)));
 
-        byte[] command = new SaleWord(name, "", 0, 0, "", List.of(), 0, 1, 0, 0, "").toBytes();
+        byte[] command = new SaleWord(name, "", 0, 0, "", List.of(), 0, 1, 0, 0, "", false).toBytes();
         ReportedOutcome outcome = ReportedOutcome.of(
                 state.apply(1, new CommandId(new Uid(2), 1, 1), command).toJson());
         AuctionEvent event = AuctionEvent.of("fair-1", 2, 1, outcome, false);

@@ -69,7 +69,7 @@ class SecretMaximumTest {
                     String type = CLERK_COMMANDS.get(random.nextInt(CLERK_COMMANDS.size()));
                     // Accepting lot 3 would sell it at the maximum, which is then its price.
                     lot = type.equals("accept") && lot.equals("3") ? "2" : lot;
-                    body = new SaleWord(type, lot, 0, 0, "", List.of(), 0, 1, 0, 0, "").toBytes();
+                    body = new SaleWord(type, lot, 0, 0, "", List.of(), 0, 1, 0, 0, "", false).toBytes();
                 }
             }
             byte[] outcome = state.apply(step * 1_000L, new CommandId(sender, 1, step), body)

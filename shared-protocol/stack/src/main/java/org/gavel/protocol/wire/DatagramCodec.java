@@ -10,7 +10,7 @@ import org.gavel.protocol.text.Names;
 public final class DatagramCodec {
     public static final short MAGIC = 0x6A7E;
     /** Of datagrams and of all that they carry. Nodes of which some would pass over what others say must not be one cluster: whoever makes them so raises it. */
-    public static final byte VERSION = 29;
+    public static final byte VERSION = 30;
     /** With the 56 bytes of encryption this makes 1,200, the UDP payload that QUIC also expects every path to carry. It fits an MTU of 1,280 without IP fragments. */
     public static final int DATAGRAM_BYTES_MAX = 1144;
     /** Earlier versions send datagrams of up to this length. All versions must agree on their checksum, so that they can refuse each other. */

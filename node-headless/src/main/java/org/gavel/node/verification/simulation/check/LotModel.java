@@ -172,9 +172,9 @@ final class LotModel {
      *
      * @param isPartner says whether another bidder is now on the sender's bill, and must not change later
      */
-    boolean bid(BidKind kind, Uid sender, long amountCents, Predicate<Uid> isPartner) {
-        Offer offer =
-                new Offer(history.now(), kind, sender, amountCents, cents("startPriceCents"), prices(), isPartner);
+    boolean bid(BidKind kind, Uid sender, long amountCents, boolean isBelowAsking, Predicate<Uid> isPartner) {
+        Offer offer = new Offer(
+                history.now(), kind, sender, amountCents, isBelowAsking, cents("startPriceCents"), prices(), isPartner);
         amended |= kind != BidKind.BUY_NOW && isPartner.test(leader());
         Move move = offer.applyTo(lead);
         if (move == null) {

@@ -31,13 +31,15 @@ final class ReferenceBids {
             BidKind kind,
             Uid sender,
             long cents,
+            boolean isBelowAsking,
             long startCents,
             ReferencePrices prices,
             Predicate<Uid> isPartner)
             implements Event {
         /** Returns null if the command is refused. */
         Move applyTo(Lead present) {
-            Lead at = present.bids() == 0 ? Lead.opening(startCents) : present;
+            Lead asking = present.bids() == 0 ? Lead.opening(startCents) : present;
+            Lead at = isBelowAsking ? asking.askingAnyRaise() : asking;
             if (kind == BidKind.BUY_NOW || !isPartner.test(at.bidder())) {
                 return prices.apply(at, kind, sender, cents);
             }

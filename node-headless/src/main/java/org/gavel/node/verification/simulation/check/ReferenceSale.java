@@ -236,13 +236,20 @@ final class ReferenceSale {
         long bidsBefore = lot.bids();
         long cents = number(command, "amountCents");
         long count = command.has("count") ? number(command, "count") : 1;
+        boolean isBelowAsking = command.has("belowAsking");
         boolean taken = inTime
+                && (!isBelowAsking || kind == BidKind.BID && paddle != 0 && !isClocked())
                 && !sells
                 && (lot.isFixed()
                         ? kind == BidKind.BUY_NOW && hasRoomFor(count) && lot.sell(bidder, count, cents)
                         : count == 1
                                 && (isClocked() || kind == BidKind.BID)
-                                && lot.bid(kind, bidder, cents, partnersOf(participants.paddleOf(bidder, ownPaddle))));
+                                && lot.bid(
+                                        kind,
+                                        bidder,
+                                        cents,
+                                        isBelowAsking,
+                                        partnersOf(participants.paddleOf(bidder, ownPaddle))));
         if (!taken) {
             history.onRefused(lot.number(), kind, bidder, cents);
             return new Ruling(false, lot);

@@ -101,7 +101,7 @@ class ReferenceSaleTest {
         if (who == 0) {
             return onceIn(5) ? AuctionCommand.goOn() : AuctionCommand.close();
         }
-        return switch (random.nextInt(36)) {
+        return switch (random.nextInt(40)) {
             case 0, 1 -> list().toBytes();
             case 2, 3 -> SaleWord.begin().toBytes();
             case 4, 5 -> SaleWord.next(lot()).toBytes();
@@ -131,10 +131,19 @@ class ReferenceSaleTest {
                 SaleWord.maximum(lot(), 500 * random.nextLong(1, 24), onceIn(3) ? random.nextInt(9) : 0)
                         .toBytes();
             case 26, 27, 28, 29 -> relayedBid().toBytes();
+            case 30, 31, 32, 33 -> bidBelowAsking().toBytes();
             default ->
                 SaleWord.bid(lot(), random.nextLong(12_000), onceIn(3) ? random.nextInt(9) : 0)
                         .toBytes();
         };
+    }
+
+    private SaleWord bidBelowAsking() {
+        String lot = lot();
+        long priceCents =
+                production.lot(lot).map(one -> one.standing().priceCents()).orElse(0L);
+        return SaleWord.bid(lot, priceCents + 10 * random.nextLong(-2, 6), random.nextInt(9))
+                .belowAsking();
     }
 
     /** Returns a guest's bid. There are so few keys that many are repeated or reused. */

@@ -112,7 +112,8 @@ final class LotReplay {
                 new Participant(sender.id(), sender.name(), 0, sender.paddle()),
                 command.kind() == Kind.MAXIMUM ? BidKind.MAXIMUM : BidKind.BID,
                 command.amountCents(),
-                notes.partnersAt(command.seq()).contains(leader) ? leader : 0);
+                notes.partnersAt(command.seq()).contains(leader) ? leader : 0,
+                notes.isBelowAskingAt(command.seq()));
         if (bid.check().isPresent()) {
             return command.withReason(ReasonCode.NO_LONGER_VALID.with()).asStruck();
         }

@@ -62,6 +62,8 @@ public final class BidHistory {
     private static final int FORMAT = 1;
     /** This format ends with each lot's {@link ReplayNotes}. Only a running sale has any. */
     private static final int FORMAT_WITH_NOTES = 2;
+    /** In this format, the notes are followed by the places of each lot's bids below the asking price. */
+    private static final int FORMAT_WITH_BIDS_BELOW_ASKING = 3;
 
     private final LineTable accepted = new LineTable(LOT_LINES, LINES);
     private final LineTable refused = new LineTable(LOT_REFUSALS, REFUSALS);
@@ -360,9 +362,9 @@ public final class BidHistory {
 
     /** Returns the history in Base64. */
     public String encode() {
-        boolean hasNotes = accepted.all().stream().anyMatch(lot -> !lot.notes().isEmpty());
+        int format = oldestSufficientFormat();
         Varints out = new Varints()
-                .put(hasNotes ? FORMAT_WITH_NOTES : FORMAT)
+                .put(format)
                 .put(seq)
                 .put(revision)
                 .put(originMs)
@@ -372,10 +374,20 @@ public final class BidHistory {
         people.write(out);
         accepted.write(out);
         refused.write(out);
-        if (hasNotes) {
+        if (format >= FORMAT_WITH_NOTES) {
             accepted.all().forEach(lot -> lot.notes().write(out));
         }
+        if (format >= FORMAT_WITH_BIDS_BELOW_ASKING) {
+            accepted.all().forEach(lot -> lot.notes().writeBidsBelowAsking(out));
+        }
         return out.toBase64();
+    }
+
+    private int oldestSufficientFormat() {
+        if (accepted.all().stream().anyMatch(lot -> lot.notes().hasBidsBelowAsking())) {
+            return FORMAT_WITH_BIDS_BELOW_ASKING;
+        }
+        return accepted.all().stream().allMatch(lot -> lot.notes().isEmpty()) ? FORMAT : FORMAT_WITH_NOTES;
     }
 
     /** Encodes a copy that is shortened as far as necessary, which takes very many long remarks or names. */
@@ -397,7 +409,7 @@ public final class BidHistory {
 
     private static BidHistory read(Varints.Reader in) {
         long format = in.number();
-        if (format != FORMAT && format != FORMAT_WITH_NOTES) {
+        if (format < FORMAT || format > FORMAT_WITH_BIDS_BELOW_ASKING) {
             throw new IllegalArgumentException("it has an unknown format");
         }
         BidHistory read = new BidHistory();
@@ -409,8 +421,11 @@ public final class BidHistory {
         read.people = HistoryPeople.read(in);
         read.accepted.read(in, read.people);
         read.refused.read(in, read.people);
-        if (format == FORMAT_WITH_NOTES) {
+        if (format >= FORMAT_WITH_NOTES) {
             read.accepted.all().forEach(lot -> lot.setNotes(ReplayNotes.read(in)));
+        }
+        if (format >= FORMAT_WITH_BIDS_BELOW_ASKING) {
+            read.accepted.all().forEach(lot -> lot.notes().readBidsBelowAsking(in));
         }
         return read;
     }

@@ -141,6 +141,13 @@ public final class LineRecorder {
         }
     }
 
+    /** Notes that a clerk has confirmed this entry's bid below the asking price. */
+    public void onBelowAsking(SaleLot lot) {
+        if (isRecording) {
+            history.notesOf(lot.number()).onBelowAsking(seq);
+        }
+    }
+
     /** Discards the bids of a lot that is offered afresh. */
     public void onNewOffer(LotState lot) {
         rewrite(lot, Strikes::ofNewOffer);

@@ -9,6 +9,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.HistoryLine;
@@ -28,6 +29,8 @@ public final class ReplayNotes {
     private final NavigableMap<Long, Prices> prices = new TreeMap<>();
     /** The other paddles on the sender's bill, by the place of each command that came from a merged bill. */
     private final NavigableMap<Long, List<Integer>> partners = new TreeMap<>();
+    /** The places of the bids that a clerk has confirmed below the asking price. */
+    private final Set<Long> belowAsking = new TreeSet<>();
     /** The bidders who have set a maximum since they were last blocked. */
     private final Set<Uid> maximumSetters = new LinkedHashSet<>();
     /**
@@ -59,6 +62,10 @@ public final class ReplayNotes {
         }
     }
 
+    void onBelowAsking(long seq) {
+        belowAsking.add(seq);
+    }
+
     void onMaximumEnded(Uid bidder) {
         maximumSetters.remove(bidder);
     }
@@ -85,7 +92,9 @@ public final class ReplayNotes {
                 (bidder, bids) -> folded.merge(bidders.contains(bidder) ? bidder : Uid.NOBODY, bids, Long::sum));
         droppedBids = folded;
         maximumSetters.retainAll(bidders);
-        partners.keySet().retainAll(kept.stream().map(HistoryLine::seq).collect(Collectors.toSet()));
+        Set<Long> places = kept.stream().map(HistoryLine::seq).collect(Collectors.toSet());
+        partners.keySet().retainAll(places);
+        belowAsking.retainAll(places);
         prices.keySet()
                 .retainAll(kept.stream()
                         .map(line -> prices.floorKey(line.seq()))
@@ -101,6 +110,14 @@ public final class ReplayNotes {
 
     public List<Integer> partnersAt(long seq) {
         return partners.getOrDefault(seq, List.of());
+    }
+
+    public boolean isBelowAskingAt(long seq) {
+        return belowAsking.contains(seq);
+    }
+
+    boolean hasBidsBelowAsking() {
+        return !belowAsking.isEmpty();
     }
 
     Stream<Uid> maximumSetters() {
@@ -140,6 +157,15 @@ public final class ReplayNotes {
         maximumSetters.forEach(bidder -> out.put(bidder.value()));
         out.put(droppedBids.size());
         droppedBids.forEach((bidder, bids) -> out.put(bidder.value()).put(bids));
+    }
+
+    void writeBidsBelowAsking(Varints out) {
+        out.put(belowAsking.size());
+        belowAsking.forEach(out::put);
+    }
+
+    void readBidsBelowAsking(Varints.Reader in) {
+        belowAsking.addAll(in.list(in::number));
     }
 
     static ReplayNotes read(Varints.Reader in) {

@@ -19,6 +19,7 @@ import org.gavel.protocol.auction.Reason;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SaleContext;
+import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.history.LineRecorder;
 import org.gavel.protocol.identity.Uid;
@@ -80,6 +81,9 @@ final class SaleBidding {
         if (rejection.isPresent()) {
             return rejection;
         }
+        if (word.isBelowAsking() && !mayBeBelowAsking(word, sale)) {
+            return Optional.of(ReasonCode.BELOW_ASKING_NOT_ALLOWED.with());
+        }
         if (lot.lot().pricing() instanceof Pricing.Fixed offer) {
             boolean isFull = lots.unitsBought() + (long) word.count() > Purchases.PER_SALE_MAX;
             return Optional.ofNullable(offer.fault(lot.lot().number(), lot.purchases(), word))
@@ -90,6 +94,10 @@ final class SaleBidding {
             return Optional.of(ReasonCode.ONLY_ONE.with(lot.lot().number()));
         }
         return bidOf(lot, bidder, word, sale).check();
+    }
+
+    private static boolean mayBeBelowAsking(SaleWord word, SaleContext sale) {
+        return word.bidKind() == BidKind.BID && word.isClerks() && sale.terms().way() == SaleWay.LIVE;
     }
 
     private String exampleLot() {
@@ -104,7 +112,8 @@ final class SaleBidding {
                 bidder,
                 word.bidKind(),
                 word.amountCents(),
-                paddles.partnerInLead(lot, bidder));
+                paddles.partnerInLead(lot, bidder),
+                word.isBelowAsking());
     }
 
     /** Records a purchase. A lot that is sold out stays open, so that an undo or a higher quantity takes effect. */
@@ -124,6 +133,9 @@ final class SaleBidding {
         if (sale.rules().includes(RuleSet.FORMAT_19)) {
             recorder.onTerms(
                     lot.lot(), paddles.partnersOf(bidder), kind == BidKind.MAXIMUM ? bidder.uid() : Uid.NOBODY);
+        }
+        if (word.isBelowAsking()) {
+            recorder.onBelowAsking(lot.lot());
         }
         recorder.onBid(lot.lot().number(), kind, word.amountCents(), bidder, word.isClerks(), effect);
         LotState now;

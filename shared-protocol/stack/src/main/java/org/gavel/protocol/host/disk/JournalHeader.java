@@ -19,7 +19,7 @@ record JournalHeader(int format, long store, int checksum) {
      * any change that this version could not read, and keep reading all earlier formats. Describe it in
      * storage-formats.md.
      */
-    static final int FORMAT = 21;
+    static final int FORMAT = 22;
 
     private static final int FIRST_REUSABLE_FORMAT = 15;
     private static final long MAGIC = 0x676176656C6C6F67L;
