@@ -120,7 +120,7 @@ class DeskTest {
         awaitOutcome("Recorded: Ada (4, 5) paid €45.00 (cash).");
 
         robot.push(KeyCode.F9);
-        studio.awaitText("#checkout-unpaid-collection", "Ada (4, 5) still owes €30.");
+        studio.awaitText("#entry-doubt", "Ada (4, 5) still owes €30.");
         robot.push(KeyCode.ENTER);
         assertThat(studio.answer(house.ledger()).rows()).noneMatch(ResultRow::collected);
 

@@ -174,10 +174,10 @@ class RoomTest {
 
         studio.press(dialog + "-lot");
         studio.press(Ids.yes(dialog));
-        studio.awaitText("#results-doubt", "Lot 1 was already collected by paddle 17.");
+        studio.awaitText("#entry-doubt", "Lot 1 was already collected by paddle 17.");
         assertThat(studio.answer(house.ledger()).row(sale, "1").isSold()).isTrue();
 
-        studio.press(Ids.yes("results-doubt"));
+        studio.press(Ids.yes("entry-doubt"));
         studio.pass(2_000);
         assertThat(studio.answer(house.ledger()).row(sale, "1").isSold()).isFalse();
     }

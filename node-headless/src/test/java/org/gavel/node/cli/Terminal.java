@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.verification.simulation.World;
 
 /** Types commands into a {@link Program} that reaches simulated nodes. {@code @name} is a file in the test's folder. */
@@ -28,6 +29,13 @@ public final class Terminal {
                 .toArray(String[]::new));
         assertThat(code).as("%s: %s", command, program.err).isEqualTo(exitCode);
         return (String.join("\n", program.out) + "\n" + String.join("\n", program.err)).strip();
+    }
+
+    /** Runs a command that a script must be refused, then again with {@code --yes}, and returns both outputs. */
+    public String confirm(String command) {
+        String refusal = run(ExitCode.USAGE, command);
+        assertThat(refusal).contains("--yes");
+        return refusal + "\n" + run(command + " --yes");
     }
 
     /** Runs a command that has to succeed. */

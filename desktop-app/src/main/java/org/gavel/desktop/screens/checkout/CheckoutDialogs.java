@@ -247,10 +247,7 @@ final class CheckoutDialogs {
                 "checkout-reverse",
                 "Reverse entry " + entry.number() + "?",
                 "The entry “" + ledger.describeWithTitles(entry.change(), MoneyFormat.notation())
-                        + "” stops counting, and stays in the history."
-                        + ledger.reversalAdvice(entry.number())
-                                .map(advice -> " " + advice)
-                                .orElse(""));
+                        + "” stops counting, and stays in the history.");
         TextField reason = form.field("reason", "Reason (optional)", "");
         form.show(desk, "Reverse it", () -> {
             Change reversal = changes().reverse(entry.number());

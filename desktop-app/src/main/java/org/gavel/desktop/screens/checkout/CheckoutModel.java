@@ -6,16 +6,17 @@ import java.util.Deque;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.ledger.LedgerModel;
+import org.gavel.node.client.prompts.Entry;
+import org.gavel.node.client.prompts.LedgerChanges;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Change;
@@ -44,6 +45,7 @@ final class CheckoutModel {
 
     private final LedgerModel source;
     private final BooleanSupplier readOnly;
+    private final BiConsumer<Entry, Runnable> confirm;
     private final Consumer<Runnable> withName;
     private final Runnable onChange;
     private final OpenBalances balances = new OpenBalances();
@@ -63,11 +65,18 @@ final class CheckoutModel {
     private Throwable cause;
 
     /**
+     * @param confirm runs an action unless its entry has a doubt that the cashier does not confirm
      * @param withName runs an action once the cashier has a name, and not at all if the cashier declines to give one
      */
-    CheckoutModel(LedgerModel source, BooleanSupplier readOnly, Consumer<Runnable> withName, Runnable onChange) {
+    CheckoutModel(
+            LedgerModel source,
+            BooleanSupplier readOnly,
+            BiConsumer<Entry, Runnable> confirm,
+            Consumer<Runnable> withName,
+            Runnable onChange) {
         this.source = source;
         this.readOnly = readOnly;
+        this.confirm = confirm;
         this.withName = withName;
         this.onChange = onChange;
     }
@@ -192,21 +201,6 @@ final class CheckoutModel {
         return guest == null ? List.of() : ledger().bills(guest);
     }
 
-    /** Returns what the guest at the counter owes, or nothing if a payment that settles it is being recorded. */
-    List<Amount> stillDue() {
-        Guest guest = guest();
-        Stream<Amount> paying = pending.stream()
-                .flatMap(change -> change instanceof Change.Payment payment
-                                && guest.bidders().contains(payment.guest())
-                        ? payment.amounts().stream()
-                        : Stream.empty())
-                .map(one -> new Amount(-one.cents(), one.currency()));
-        Stream<Amount> balances = bills().stream().map(bill -> new Amount(bill.balanceCents(), bill.currency()));
-        return Amount.totals(Stream.concat(balances, paying)).stream()
-                .filter(one -> one.cents() > 0)
-                .toList();
-    }
-
     /** Returns the other guests who have the name of the guest at the counter. */
     List<Guest> namesakes() {
         return guest() == null ? List.of() : ledger().namesakes(guest());
@@ -318,11 +312,20 @@ final class CheckoutModel {
         }));
     }
 
-    /** Records several entries, each after the one before it, and stops at the first failure. */
+    /** Asks about any doubts, and then {@link #recordConfirmed records} the changes. */
     void recordAll(List<Change> changes, String reason) {
+        Ledger expected = ledger();
+        for (Change change : pending) {
+            expected = expected.after(change);
+        }
+        confirm.accept(LedgerChanges.of(expected, changes), () -> recordConfirmed(changes, reason));
+    }
+
+    /** Records several entries, each after the one before it, and stops at the first failure. */
+    void recordConfirmed(List<Change> changes, String reason) {
         if (!changes.isEmpty()) {
-            withName.accept(() ->
-                    send(changes.get(0), reason).thenRun(() -> recordAll(changes.subList(1, changes.size()), reason)));
+            withName.accept(() -> send(changes.get(0), reason)
+                    .thenRun(() -> recordConfirmed(changes.subList(1, changes.size()), reason)));
         }
     }
 

@@ -26,6 +26,7 @@ import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.banner.Banner;
 import org.gavel.desktop.screens.checkout.CheckoutModel.GuestRow;
 import org.gavel.desktop.screens.ledger.BillPrinter;
+import org.gavel.desktop.screens.ledger.DoubtDialog;
 import org.gavel.desktop.screens.ledger.EventSettingsDialog;
 import org.gavel.desktop.screens.ledger.LedgerFiles;
 import org.gavel.desktop.screens.ledger.LedgerModel;
@@ -191,7 +192,11 @@ public final class CheckoutScreen implements Screen {
         source = new LedgerModel(desk::house, desk.ui(), this::refresh);
         contacts = new GuestContactsModel(desk::house, desk.ui(), this::refresh);
         model = new CheckoutModel(
-                source, () -> desk.readOnly() || paused, then -> desk.feeds().withClerkName(then), this::refresh);
+                source,
+                () -> desk.readOnly() || paused,
+                (entry, then) -> DoubtDialog.confirm(desk, entry, then),
+                then -> desk.feeds().withClerkName(then),
+                this::refresh);
         dialogs = new CheckoutDialogs(desk, source, model);
         payments = new PaymentDialogs(desk, source, model);
         files = new LedgerFiles(desk);
@@ -337,7 +342,7 @@ public final class CheckoutScreen implements Screen {
             case CASH -> model.pay(PaymentMethod.CASH);
             case CARD -> model.pay(PaymentMethod.CARD);
             case OTHER -> model.pay(PaymentMethod.OTHER);
-            case COLLECTED -> payments.collect();
+            case COLLECTED -> model.collect();
             case PART -> payments.part();
             case MERGE -> payments.merge();
             case NAME -> dialogs.name();

@@ -9,6 +9,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.screens.ledger.DoubtDialog;
 import org.gavel.desktop.screens.ledger.LedgerFiles;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.screens.ledger.PlainTables;
@@ -80,7 +81,12 @@ public final class GuestsScreen implements Screen {
     public Parent build(Desk window) {
         desk = window;
         source = new LedgerModel(desk::house, desk.ui(), this::refresh);
-        model = new CheckoutModel(source, desk::readOnly, then -> desk.feeds().withClerkName(then), this::showActions);
+        model = new CheckoutModel(
+                source,
+                desk::readOnly,
+                (entry, then) -> DoubtDialog.confirm(desk, entry, then),
+                then -> desk.feeds().withClerkName(then),
+                this::showActions);
         contacts = new GuestContactsModel(desk::house, desk.ui(), this::refresh);
         CheckoutDialogs dialogs = new CheckoutDialogs(desk, source, model);
         Parent root = Fxml.load(this, "guests.fxml");

@@ -10,9 +10,7 @@ import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.ledger.FormDialog;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.ReadingOrder;
-import org.gavel.node.client.prompts.PaymentDoubts;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Change;
@@ -20,7 +18,7 @@ import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 
-/** The dialogs in which a cashier takes part of a payment, hands over unpaid lots, or merges two bills. */
+/** The dialogs in which a cashier takes part of a payment, or merges two bills. */
 final class PaymentDialogs {
     private final Desk desk;
     private final LedgerModel source;
@@ -61,33 +59,10 @@ final class PaymentDialogs {
         return BillView.money(bill, Math.abs(bill.balanceCents())) + (bill.isPaid() ? " is to be refunded" : " is due");
     }
 
-    /** Reads a typed amount. More than is due is refused while it is typed. */
+    /** Reads a typed amount. */
     static Change part(Ledger ledger, Bill bill, PaymentMethod method, String typed) {
         long cents = new MoneyFormat(bill.currency()).parse(typed);
-        if (PaymentDoubts.isTooMuch(cents, bill.balanceCents())) {
-            throw new IllegalArgumentException(
-                    "only " + balance(bill) + "; if the guest gives more, first add the rest as an extra line");
-        }
         return ledger.changes().pay(bill.guest(), method, cents, bill.currency(), MoneyFormat.notation());
-    }
-
-    /** Marks the lots as collected, after a question if they are not paid for. */
-    void collect() {
-        List<Amount> due = model.stillDue();
-        if (due.isEmpty()) {
-            model.collect();
-            return;
-        }
-        List<Change> collections = source.ledger().changes().collectAll(model.guest());
-        Dialogs.confirm(
-                desk,
-                new Dialogs.Question(
-                        "checkout-unpaid-collection",
-                        "Hand over the lots before they are paid?",
-                        model.guest().label() + " still owes " + LedgerModel.list(due) + ".",
-                        "Hand them over",
-                        "Cancel"),
-                () -> model.recordAll(collections, ""));
     }
 
     /** Puts another guest's bill on that of the guest at the counter. */

@@ -13,6 +13,7 @@ import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.money.AmountNotation;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -69,7 +70,15 @@ class CheckoutEntryMeasurement {
                     .toList();
             cluster.ledger().changes().guestList(list).forEach(change -> cluster.append(change, ""));
             LedgerModel source = new LedgerModel(cluster::house, Runnable::run, this::refresh);
-            model = new CheckoutModel(source, () -> false, Runnable::run, this::refresh);
+            model = new CheckoutModel(
+                    source,
+                    () -> false,
+                    (entry, then) -> {
+                        entry.assess(AmountNotation.TERMINAL);
+                        then.run();
+                    },
+                    Runnable::run,
+                    this::refresh);
             source.poll(0);
             cluster.answer();
         }

@@ -18,12 +18,14 @@ import org.gavel.desktop.screens.checkout.CheckoutModel.GuestRow;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.node.catalogue.lots.LotsFile;
+import org.gavel.node.client.prompts.DoubtKind;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.ledger.SaleResult;
+import org.gavel.protocol.money.AmountNotation;
 import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.GuestContacts;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,8 +46,16 @@ class CheckoutModelTest {
     private final LedgerModel source = new LedgerModel(cluster::house, Runnable::run, () -> {});
     private boolean readOnly;
     private Consumer<Runnable> withName = Runnable::run;
-    private final CheckoutModel model =
-            new CheckoutModel(source, () -> readOnly, then -> withName.accept(then), () -> {});
+    private final List<DoubtKind> confirmed = new ArrayList<>();
+    private final CheckoutModel model = new CheckoutModel(
+            source,
+            () -> readOnly,
+            (entry, then) -> {
+                entry.assess(AmountNotation.TERMINAL).doubts().forEach(doubt -> confirmed.add(doubt.kind()));
+                then.run();
+            },
+            then -> withName.accept(then),
+            () -> {});
 
     @BeforeEach
     void read() {

@@ -39,7 +39,7 @@ public final class ChargeCommand extends EntryCommand {
         Ledger ledger = await(house.ledger());
         TypedAmount amount = new TypedAmount(amountCents, typedCurrency());
         Change charge = ledger.changes().charge(ledger.person(who), String.join(" ", words), amount, currency);
-        warnOfChanges(ledger, recordAndShow(house, charge));
+        enter(house, ledger, charge);
         return ExitCode.DONE;
     }
 }

@@ -4,14 +4,14 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 import org.gavel.node.catalogue.results.BillsPage;
 import org.gavel.node.catalogue.results.ExportFile;
-import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.options.AmountConverter;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.node.client.prompts.PaymentDoubts;
+import org.gavel.node.client.prompts.LedgerChanges;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.ledger.Bill;
@@ -23,12 +23,10 @@ import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.money.Currencies;
 import org.gavel.protocol.money.TypedAmount;
-import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.web.GuestContacts;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -83,12 +81,12 @@ public final class CheckoutCommand extends EntryCommand {
             description = "after the sale, let another desk record payments; its refusal shows the desk ID")
     String desk;
 
-    @Mixin
-    FileSaver files;
+    private final FileSaver files = new FileSaver();
 
     @Override
     public int run(AuctionHouse house) {
         checkOptions();
+        files.yes = yes;
         files.check(context, page, ExportFile.Kind.PAGE);
         Ledger ledger = await(house.ledger());
         if (desk != null) {
@@ -105,12 +103,11 @@ public final class CheckoutCommand extends EntryCommand {
         Guest guest = ledger.guest(String.join(" ", who));
         // All changes are prepared first, so that a refusal of any one records nothing.
         Change payment = undoPayment ? reversal(ledger, guest) : payment(ledger, ledger.person(String.join(" ", who)));
-        List<Change> collections = collections(ledger, guest);
-        if (payment != null) {
-            ledger = recordPayment(house, ledger, payment);
-        }
-        for (Change collection : collections) {
-            ledger = record(house, collection);
+        List<Change> changes = Stream.concat(Stream.ofNullable(payment), collections(ledger, guest).stream())
+                .toList();
+        confirm(LedgerChanges.of(ledger, changes));
+        for (Change change : changes) {
+            ledger = record(house, change);
         }
         completeness.note(ledger.gaps());
         show(ledger, guest, contacts);
@@ -120,21 +117,6 @@ public final class CheckoutCommand extends EntryCommand {
         }
         save(house, ledger, ledger.bills(guest));
         return ExitCode.DONE;
-    }
-
-    /** Asks about a doubtful payment. With {@code --yes}, it prints how to reverse the payment instead. */
-    private Ledger recordPayment(AuctionHouse house, Ledger ledger, Change payment) {
-        String doubts = String.join(" ", PaymentDoubts.before(ledger, payment));
-        boolean asks = !doubts.isEmpty() && !files.yes;
-        if (asks) {
-            Question.ask(context, PlainText.line(doubts), PaymentDoubts.question(payment));
-        }
-        Ledger after = record(house, payment);
-        if (!doubts.isEmpty() && !asks) {
-            int number = entryOf(after, payment).number();
-            notice(doubts + " This is entry " + number + "; 'ledger --reverse " + number + "' takes it back.");
-        }
-        return after;
     }
 
     private static String typed(Guest guest) {

@@ -1,34 +1,23 @@
 package org.gavel.node.cli.ledger;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.options.AmountConverter;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.NextBidder;
-import org.gavel.node.client.prompts.CorrectionDoubts;
-import org.gavel.node.client.prompts.PaperBids;
-import org.gavel.node.text.FileTrouble;
-import org.gavel.node.text.SavedText;
-import org.gavel.node.text.SystemText;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
-import org.gavel.protocol.client.ClosingTerms;
-import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.ledger.SecondChances;
-import org.gavel.protocol.money.AmountNotation;
 import org.gavel.protocol.money.TypedAmount;
-import org.gavel.protocol.text.PlainText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -89,23 +78,23 @@ public final class CorrectCommand extends EntryCommand {
             description = "after the close, enter paper bids from lines such as '12 17 130' (lot, paddle, amount)")
     Path paper;
 
-    @Option(names = "--yes", description = "do not ask about a doubtful correction")
-    boolean yes;
-
     @Override
     public int run(AuctionHouse house) {
         requireOneAction();
         Ledger ledger = await(house.ledger());
         if (paper != null) {
-            warnOfChanges(ledger, enterPaperBids(house, ledger));
+            PaperEntry.enter(this, house, ledger, address, paper);
             return ExitCode.DONE;
         }
         ResultRow row = row(ledger);
         if (priceCents != null) {
             Changes.requireCurrency(new TypedAmount(priceCents, typedCurrency()), row.currency());
         }
-        warnOfChanges(
-                ledger, again ? offerAgain(house, ledger, row) : recordAndShow(house, change(house, ledger, row)));
+        if (again) {
+            offerAgain(house, ledger, row);
+        } else {
+            enter(house, ledger, change(house, ledger, row));
+        }
         return ExitCode.DONE;
     }
 
@@ -117,39 +106,6 @@ public final class CorrectCommand extends EntryCommand {
                 != 1) {
             throw CliException.usage("choose one correction: --paddle N and/or --price AMOUNT, --void, --runner-up,"
                     + " --next-bidder, --again or --paper FILE");
-        }
-    }
-
-    /** Records nothing unless every line can be read. Repeating the command changes nothing more. */
-    private Ledger enterPaperBids(AuctionHouse house, Ledger ledger) {
-        String sheets = readPaper();
-        SaleInfo sale = await(house.sale(ledger.sale(address).saleId()));
-        PaperBids bids = PaperBids.read(sheets, ledger, sale, AmountNotation.TERMINAL);
-        if (!bids.with(PaperBids.Effect.MISTAKE).isEmpty()) {
-            bids.with(PaperBids.Effect.MISTAKE).forEach(line -> notice(line.sentence()));
-            throw CliException.usage("nothing was recorded; correct " + SystemText.name(paper) + " and try again");
-        }
-        bids.lines().forEach(line -> notice(line.sentence()));
-        confirm(bids.doubts(), bids.mayUndersell());
-        reason = reason.isBlank() ? PaperBids.REASON : reason;
-        Ledger after = await(house.ledger());
-        // Another desk may have entered a higher bid while the question was open.
-        PaperBids latest = PaperBids.read(sheets, after, sale, AmountNotation.TERMINAL);
-        for (Change change : latest.changes()) {
-            after = recordAndShow(house, change);
-        }
-        List<Change> losing = latest.losingBids(after);
-        return losing.isEmpty() ? after : await(house.recordAll(losing, reason.strip()));
-    }
-
-    private String readPaper() {
-        try {
-            return SavedText.read(paper);
-        } catch (IOException e) {
-            throw new CliException(
-                    ExitCode.USAGE,
-                    SystemText.name(paper) + " cannot be read (" + FileTrouble.reason(e) + "); give a text or CSV file",
-                    e);
         }
     }
 
@@ -167,27 +123,11 @@ public final class CorrectCommand extends EntryCommand {
 
     private Change change(AuctionHouse house, Ledger ledger, ResultRow row) {
         if (runnerUp || nextBidder) {
-            Change sale = toNextBidder(house, ledger, row);
-            SaleInfo info = await(house.sale(row.saleId()).exceptionally(failure -> null));
-            LotInfo lot = info == null ? null : info.lot(row.lot());
-            confirm(
-                    CorrectionDoubts.beforeRunnerUp(ledger, row, sale, lot, AmountNotation.TERMINAL),
-                    lot != null
-                            && mayMissReserve(
-                                    sale, lot, info.secrets().closingTerms().get(lot.lot())));
-            return sale;
+            return toNextBidder(house, ledger, row);
         }
-        Change correction = voided
+        return voided
                 ? ledger.changes().voidSale(row.saleId(), row.lot())
                 : ledger.changes().correct(row.saleId(), row.lot(), paddle, guest, priceCents);
-        confirm(CorrectionDoubts.before(ledger, row, correction, AmountNotation.TERMINAL), false);
-        return correction;
-    }
-
-    private static boolean mayMissReserve(Change change, LotInfo lot, ClosingTerms terms) {
-        return lot.reserveMet() != null
-                && change instanceof Change.Correction sale
-                && (terms == null || sale.priceCents() < terms.prices().reserveCents());
     }
 
     private Change toNextBidder(AuctionHouse house, Ledger ledger, ResultRow row) {
@@ -207,20 +147,8 @@ public final class CorrectCommand extends EntryCommand {
                 .orElseGet(() -> ledger.changes().sellToRunnerUp(row.saleId(), row.lot()));
     }
 
-    /** A script gets a warning, unless the lot may sell for less than its owner has asked or a guest has offered. */
-    private void confirm(List<String> doubts, boolean mayUndersell) {
-        if (yes || doubts.isEmpty()) {
-            return;
-        }
-        if (mayUndersell || Question.isWelcome(context)) {
-            Question.ask(context, PlainText.line(String.join(" ", doubts)), CorrectionDoubts.QUESTION);
-        } else {
-            doubts.forEach(this::notice);
-        }
-    }
-
     /** Voids the lot first, because that entry keeps the hammer on record after the sale has cleared the bids. */
-    private Ledger offerAgain(AuctionHouse house, Ledger ledger, ResultRow row) {
+    private void offerAgain(AuctionHouse house, Ledger ledger, ResultRow row) {
         if (ledger.sale(row.saleId()).finished()) {
             throw new CliException(
                     ExitCode.REFUSED,
@@ -237,14 +165,12 @@ public final class CorrectCommand extends EntryCommand {
                     options.as() + " is not a clerk of " + row.saleId() + "; ask a clerk to put the lot up again");
         }
         if (row.isSold()) {
-            confirm(CorrectionDoubts.aboutTakingAway(ledger, row), false);
-            recordAndShow(house, ledger.changes().voidSale(row.saleId(), row.lot()));
+            enter(house, ledger, ledger.changes().voidSale(row.saleId(), row.lot()));
         }
         BidResult result = await(house.say(row.saleId(), SaleWord.reoffer(row.lot(), reason.strip())));
         if (!result.accepted()) {
             throw new CliException(ExitCode.REFUSED, row.address() + " was not put up again: " + result.reason());
         }
         notice(row.address() + " is up for sale again");
-        return await(house.ledger());
     }
 }

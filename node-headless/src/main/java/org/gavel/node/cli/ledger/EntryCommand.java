@@ -1,7 +1,10 @@
 package org.gavel.node.cli.ledger;
 
 import org.gavel.node.cli.command.BidderCommand;
+import org.gavel.node.cli.command.Question;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.prompts.Entry;
+import org.gavel.node.client.prompts.LedgerChanges;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
@@ -12,6 +15,20 @@ import picocli.CommandLine.Option;
 abstract class EntryCommand extends BidderCommand {
     @Option(names = "--reason", paramLabel = "TEXT", description = "why you make this change; it stays on record")
     String reason = "";
+
+    @Option(names = "--yes", description = "do not ask about a doubtful entry")
+    boolean yes;
+
+    /** Returns only if the entry has no doubt, or somebody has confirmed it. */
+    void confirm(Entry entry) {
+        Question.confirm(context, yes, entry);
+    }
+
+    /** Records and prints a change that was prepared from this ledger, unless a doubt about it is not confirmed. */
+    void enter(AuctionHouse house, Ledger ledger, Change change) {
+        confirm(await(LedgerChanges.read(house, ledger, change)));
+        recordAndShow(house, change);
+    }
 
     Ledger record(AuctionHouse house, Change change) {
         Ledger after = await(house.record(change, reason.strip()));
@@ -33,18 +50,11 @@ abstract class EntryCommand extends BidderCommand {
     }
 
     /** Finds the entry of a change that was just recorded. Another desk may have added entries since. */
-    static LedgerEntry entryOf(Ledger ledger, Change change) {
+    private static LedgerEntry entryOf(Ledger ledger, Change change) {
         return ledger.entries().stream()
                 .filter(entry -> change.isRecordedAs(entry.change()))
                 .reduce((earlier, later) -> later)
                 .orElseThrow();
-    }
-
-    /** Prints the warnings that a change has caused. */
-    void warnOfChanges(Ledger before, Ledger after) {
-        after.warnings().stream()
-                .filter(one -> !before.warnings().contains(one))
-                .forEach(this::notice);
     }
 
     void notice(String sentence) {

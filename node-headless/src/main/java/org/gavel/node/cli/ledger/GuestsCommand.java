@@ -16,6 +16,7 @@ import org.gavel.node.cli.sale.ListOptions;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.SalePaddle;
 import org.gavel.node.client.StandingBids;
+import org.gavel.node.client.prompts.GuestListImport;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.ledger.Change;
@@ -120,11 +121,6 @@ public final class GuestsCommand extends EntryCommand {
     @Option(names = "--open-check-in", description = "let new guests check in again")
     boolean openCheckIn;
 
-    @Option(
-            names = "--yes",
-            description = "with --import: do not ask, even if a renamed paddle keeps its contact details")
-    boolean yes;
-
     @Mixin
     ListOptions list;
 
@@ -144,8 +140,7 @@ public final class GuestsCommand extends EntryCommand {
                             : "check-in is open");
         } else if (merge != null) {
             Ledger ledger = await(house.ledger());
-            warnOfChanges(
-                    ledger, recordAndShow(house, ledger.changes().merge(ledger.person(merge), ledger.person(into))));
+            enter(house, ledger, ledger.changes().merge(ledger.person(merge), ledger.person(into)));
         } else if (file != null) {
             importList(house, list.readGuests(file));
         } else if (who != null) {
@@ -201,7 +196,7 @@ public final class GuestsCommand extends EntryCommand {
             Change naming = Digits.number(who).isPresent()
                     ? ledger.changes().name(Digits.number(who).orElseThrow(), name)
                     : ledger.changes().rename(ledger.guest(who), name);
-            warnOfChanges(ledger, recordAndShow(house, naming));
+            enter(house, ledger, naming);
         }
         if (changesContact()) {
             int paddle = Digits.number(who).orElseThrow();
@@ -311,23 +306,16 @@ public final class GuestsCommand extends EntryCommand {
         GuestContacts known = await(withContacts.isEmpty() ? house.visibleContacts() : house.contacts());
         guests.requireRoomForContacts(known);
         List<Change> changes = guests.namings(before);
-        List<String> inherited = guests.inheritedContacts(before, known);
-        if (!inherited.isEmpty() && !yes) {
-            Question.ask(context, PlainText.line(String.join("; ", inherited)) + ".", "Import the list?");
-        }
+        confirm(new GuestListImport(before, changes, guests.inheritedContacts(before, known)));
         if (changes.isEmpty()) {
             notice("all guests on the list already have their names");
         }
-        Ledger after = before;
-        for (Change change : changes) {
-            after = recordAndShow(house, change);
-        }
+        changes.forEach(change -> recordAndShow(house, change));
         guests.renames(before, known).forEach(this::notice);
         if (!withContacts.isEmpty()) {
             await(house.setContacts(GuestList.contactChanges(withContacts, await(house.contacts()))));
             notice("kept the contact details of " + Plurals.count(withContacts.size(), "guest"));
         }
-        warnOfChanges(before, after);
     }
 
     private void show(AuctionHouse house) {

@@ -3,9 +3,7 @@ package org.gavel.node.cli.ledger;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Stream;
-import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Timestamps;
@@ -14,7 +12,6 @@ import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Changes;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
-import org.gavel.protocol.text.PlainText;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -46,9 +43,6 @@ public final class LedgerCommand extends EntryCommand {
     @Option(names = "--include", paramLabel = "SALE", description = "take this sale back into the bills")
     String include;
 
-    @Option(names = "--yes", description = "do not ask about a doubtful reversal")
-    boolean yes;
-
     @Override
     public int run(AuctionHouse house) {
         long actions = Stream.of(reverse, title, exclude, include)
@@ -59,9 +53,7 @@ public final class LedgerCommand extends EntryCommand {
         }
         Ledger ledger = await(house.ledger());
         if (actions == 1) {
-            Change change = change(ledger.changes());
-            Optional.ofNullable(reverse).flatMap(ledger::reversalAdvice).ifPresent(this::confirm);
-            warnOfChanges(ledger, recordAndShow(house, change));
+            enter(house, ledger, change(ledger.changes()));
             return ExitCode.DONE;
         }
         completeness.note(ledger.gaps());
@@ -71,14 +63,6 @@ public final class LedgerCommand extends EntryCommand {
             ledger.entries().forEach(entry -> out(LedgerJson.entry(ledger, entry), line(ledger, entry)));
         }
         return ExitCode.DONE;
-    }
-
-    private void confirm(String advice) {
-        if (!yes && Question.isWelcome(context)) {
-            Question.ask(context, PlainText.line(advice), "Reverse entry " + reverse + "?");
-        } else {
-            notice(advice);
-        }
     }
 
     private Change change(Changes changes) {

@@ -18,8 +18,9 @@ import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.prompts.Assessment;
 import org.gavel.node.client.prompts.ClerkQuestion;
-import org.gavel.node.client.prompts.CorrectionDoubts;
+import org.gavel.node.client.prompts.LedgerChanges;
 import org.gavel.node.client.prompts.RemovalSentences;
 import org.gavel.node.text.ClerkInput;
 import org.gavel.node.text.ClerkSyntax;
@@ -45,6 +46,7 @@ import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
+import org.gavel.protocol.money.AmountNotation;
 import org.gavel.protocol.money.Money;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
@@ -222,7 +224,7 @@ public final class ClerkCommand extends BidderCommand {
         }
         try {
             if (ClerkCorrection.isOne(typed)) {
-                return correct(await(house.ledger()), ClerkCorrection.read(typed, info));
+                return correct(house, await(house.ledger()), ClerkCorrection.read(typed, info));
             }
             ClerkInput.Reading reading = ClerkInput.read(typed, info);
             SaleWord command = reading.command();
@@ -261,12 +263,12 @@ public final class ClerkCommand extends BidderCommand {
         return allDone;
     }
 
-    private boolean correct(Ledger before, ClerkCorrection correction) {
+    private boolean correct(AuctionHouse house, Ledger before, ClerkCorrection correction) {
         Change change = correction.changeIn(before);
-        String doubts = String.join(" ", correction.doubtsIn(before));
-        if (!doubts.isEmpty() && !mayAsk()) {
-            context.lines().err(Tables.plain(doubts));
-        } else if (!doubts.isEmpty() && !isConfirmed(doubts + " " + CorrectionDoubts.QUESTION)) {
+        Assessment assessment = await(LedgerChanges.read(house, before, change)).assess(AmountNotation.TERMINAL);
+        if (assessment.isDoubtful() && !mayAsk()) {
+            context.lines().err(Tables.plain(assessment.reasons()));
+        } else if (assessment.isDoubtful() && !isConfirmed(assessment.text())) {
             return refuse(DECLINED);
         }
         return report(ledger.record(change, correction.reason()));

@@ -3,11 +3,9 @@ package org.gavel.node.cli.sale;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
-import org.gavel.node.client.prompts.CorrectionDoubts;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
-import org.gavel.protocol.money.AmountNotation;
 import org.gavel.protocol.money.Money;
 import org.gavel.protocol.text.Digits;
 
@@ -73,10 +71,6 @@ record ClerkCorrection(String saleId, String lot, boolean voids, Integer paddle,
     private static boolean isAmountAndCurrency(String first, String second) {
         return Stream.of(first, second).anyMatch(word -> word.chars().noneMatch(Character::isDigit))
                 && !Money.currencyIn(List.of(first + " " + second)).isEmpty();
-    }
-
-    List<String> doubtsIn(Ledger ledger) {
-        return CorrectionDoubts.before(ledger, ledger.row(saleId, lot), changeIn(ledger), AmountNotation.TERMINAL);
     }
 
     Change changeIn(Ledger ledger) {

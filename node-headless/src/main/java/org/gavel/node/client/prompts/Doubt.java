@@ -5,4 +5,9 @@ package org.gavel.node.client.prompts;
  *
  * @param sentence one or more full sentences that state the facts; they contain users' text
  */
-public record Doubt(DoubtKind kind, String sentence) {}
+public record Doubt(DoubtKind kind, String sentence) {
+    public Doubt {
+        // A sentence may begin with the label of a guest who has no name.
+        sentence = sentence.replaceFirst("^paddle ", "Paddle ");
+    }
+}

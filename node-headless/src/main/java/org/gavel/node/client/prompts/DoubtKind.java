@@ -10,10 +10,14 @@ public enum DoubtKind {
     BLOCKED_GUEST,
     /** The guest is the lot's seller. */
     SELLER_BUYS,
+    /** A paddle that is in use gets another person's name. */
+    PADDLE_CHANGES_HANDS,
+    /** A paddle gets another name, but keeps its contact details. */
+    INHERITED_CONTACT,
 
     // Prices
 
-    /** The amount is at least ten times the one that it replaces. */
+    /** The amount is at least ten times, or at most a tenth of, the one that it replaces. */
     TENFOLD_PRICE,
     /** The amount is below the lot's start price. */
     BELOW_START_PRICE,
@@ -28,8 +32,22 @@ public enum DoubtKind {
 
     /** The lot leaves a buyer who has collected it. */
     ALREADY_COLLECTED,
-    /** The lot leaves a buyer who has paid. */
+    /** A bill changes that has been paid. */
     ALREADY_PAID,
+    /** More would be sold at a fixed price than there are. */
+    OVERSOLD,
+    /** A payment is more than is due. */
+    OVERPAYMENT,
+    /** An amount is booked as a refund. */
+    REFUND,
+    /** A guest takes lots without having paid. */
+    UNPAID_COLLECTION,
+    /** Later entries rely on the one that is reversed. */
+    RELIED_ON,
+    /** The checkout would get a new warning, such as about two guests with one paddle. */
+    IRREGULAR_BILLS,
+    /** The entry cannot be taken back. */
+    IRREVERSIBLE,
 
     // Files
 

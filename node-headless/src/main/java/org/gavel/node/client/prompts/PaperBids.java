@@ -287,7 +287,9 @@ public record PaperBids(List<Line> lines) {
         if (offer.isHeldByWinner() && offer.cents <= offer.winnersMaximumCents() && !offer.isWinnersOwn(ledger)) {
             return answered(offer, ledger, notation);
         }
-        List<String> doubts = new ArrayList<>(CorrectionDoubts.before(ledger, row, change, notation));
+        List<String> doubts = CorrectionDoubts.about(ledger, row, change, sale, notation).stream()
+                .map(Doubt::sentence)
+                .collect(Collectors.toCollection(ArrayList::new));
         Optional<String> unknown = aboutTheTerms(offer, sale);
         unknown.ifPresent(doubts::add);
         if (offer.isHeldByWinner() && offer.isWinnersOwn(ledger)) {

@@ -2,54 +2,59 @@ package org.gavel.node.client.prompts;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.money.AmountNotation;
 
-/** Finds the reasons to ask before a payment is recorded: it exceeds what is due, or it is booked as a refund. */
-public final class PaymentDoubts {
+/** Finds the doubts about what is recorded at the checkout. */
+final class PaymentDoubts {
     private PaymentDoubts() {}
 
-    /** Returns a full sentence for each doubt about a payment that was prepared from this ledger. */
-    public static List<String> before(Ledger ledger, Change change) {
-        if (!(change instanceof Change.Payment payment)) {
-            return List.of();
-        }
+    /** Returns a doubt for each amount that exceeds what is due, or that is booked as a refund. */
+    static List<Doubt> about(Ledger ledger, Change.Payment payment, AmountNotation notation) {
         Guest guest = ledger.guest(payment.guest()).orElseThrow();
         return payment.amounts().stream()
-                .flatMap(amount -> about(guest, balanceCents(ledger, guest, amount.currency()), amount).stream())
+                .flatMap(amount -> about(
+                        guest,
+                        balanceCents(ledger, guest, amount.currency()),
+                        amount.cents(),
+                        cents -> notation.billed(cents, amount.currency()))
+                        .stream())
                 .toList();
     }
 
-    /** Returns the question that follows the doubts. */
-    public static String question(Change change) {
-        return change instanceof Change.Payment payment
-                        && payment.amounts().stream().allMatch(amount -> amount.cents() < 0)
-                ? "Record the refund?"
-                : "Record the payment anyway?";
+    /** Returns a doubt for each bill that is still open when the guest takes the lots. */
+    static List<Doubt> about(Ledger ledger, Change.Collection collection, AmountNotation notation) {
+        return ledger.guest(collection.guest()).map(ledger::bills).orElse(List.of()).stream()
+                .filter(bill -> !bill.isPaid())
+                .map(bill -> new Doubt(
+                        DoubtKind.UNPAID_COLLECTION,
+                        bill.guest().label() + " still owes " + notation.billed(bill.balanceCents(), bill.currency())
+                                + "."))
+                .toList();
     }
 
-    /** Returns true if a typed amount is more than a bill leaves to pay. An extra zero is likelier than a gift. */
-    public static boolean isTooMuch(long cents, long balanceCents) {
-        return balanceCents >= 0 && cents > balanceCents;
-    }
-
-    private static Optional<String> about(Guest guest, long balanceCents, Amount amount) {
-        String currency = amount.currency();
-        if (amount.cents() < 0) {
-            return Optional.of(guest.label() + " has paid " + Amount.format(-balanceCents, currency) + " too much, so "
-                    + Amount.format(-amount.cents(), currency) + " is booked as a refund to the guest."
-                    + " If an earlier payment was mistyped, undo that payment instead.");
+    /** An extra zero is likelier than a gift. */
+    private static Optional<Doubt> about(Guest guest, long balanceCents, long cents, LongFunction<String> money) {
+        if (cents < 0) {
+            return Optional.of(new Doubt(
+                    DoubtKind.REFUND,
+                    guest.label() + " has paid " + money.apply(-balanceCents) + " too much, so " + money.apply(-cents)
+                            + " is booked as a refund to the guest."
+                            + " If an earlier payment was mistyped, undo that payment instead."));
         }
-        if (!isTooMuch(amount.cents(), balanceCents)) {
+        if (balanceCents < 0 || cents <= balanceCents) {
             return Optional.empty();
         }
-        return Optional.of(guest.label() + " owes "
-                + (balanceCents == 0 ? "nothing" : Amount.format(balanceCents, currency)) + ", so " + amount.text()
-                + " is " + (balanceCents == 0 ? "" : Amount.format(amount.cents() - balanceCents, currency) + " ")
-                + "too much.");
+        return Optional.of(new Doubt(
+                DoubtKind.OVERPAYMENT,
+                guest.label() + " owes " + (balanceCents == 0 ? "nothing" : money.apply(balanceCents)) + ", so "
+                        + money.apply(cents) + " is "
+                        + (balanceCents == 0 ? "" : money.apply(cents - balanceCents) + " ") + "too much."));
     }
 
     private static long balanceCents(Ledger ledger, Guest guest, String currency) {

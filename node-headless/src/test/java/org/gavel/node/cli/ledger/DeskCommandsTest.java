@@ -129,7 +129,7 @@ class DeskCommandsTest {
         assertThat(desk.run("ledger")).contains("no entries");
 
         Files.writeString(folder.resolve("paper.csv"), "#1 5 65\n1\t6\t70 €\n1,7,70\n\n3 5 4\n2 5 \"120,50\"\n");
-        assertThat(desk.run("correct fair-1 --paper @paper.csv"))
+        assertThat(desk.confirm("correct fair-1 --paper @paper.csv"))
                 .contains(
                         "65.00 EUR by paddle 5 does not beat line 2",
                         "70.00 EUR by paddle 6 wins instead of paddle 4",
@@ -153,7 +153,7 @@ class DeskCommandsTest {
         desk.run("checkout 4 --paid cash --collected");
         Files.writeString(folder.resolve("paper.csv"), "1 5 70\n");
 
-        assertThat(desk.run("correct fair-1 --paper @paper.csv"))
+        assertThat(desk.confirm("correct fair-1 --paper @paper.csv"))
                 .contains("70.00 EUR by Miller (5) wins", "Miller (5) is the seller of lot 1.")
                 .contains("Lot 1 was already collected by paddle 4.");
         assertThat(desk.run("checkout")).contains("Lamp was collected by paddle 4, but is sold to Miller (5).");
@@ -169,7 +169,7 @@ class DeskCommandsTest {
         desk.run("guests 5 Miller");
         desk.run("checkout 4 --paid cash --collected");
 
-        assertThat(desk.run("correct fair-1/1 " + buyer))
+        assertThat(desk.confirm("correct fair-1/1 " + buyer))
                 .contains("Miller (5) is the seller of lot 1.", "Lot 1 was already collected by paddle 4.");
     }
 
@@ -179,7 +179,7 @@ class DeskCommandsTest {
         clerk("begin", "#1 4 60", "close 1");
         desk.run("checkout 4 --paid cash --collected");
 
-        assertThat(desk.run("correct fair-1/1 " + option)).contains("Lot 1 was already collected by paddle 4.");
+        assertThat(desk.confirm("correct fair-1/1 " + option)).contains("Lot 1 was already collected by paddle 4.");
     }
 
     @Test
@@ -204,16 +204,16 @@ class DeskCommandsTest {
         sellTheLamp();
         desk.run("checkout 4 --paid cash --collected");
 
-        assertThat(desk.run("correct fair-1/1 --paddle 4 --price 70")).doesNotContain("already collected");
+        assertThat(desk.confirm("correct fair-1/1 --paddle 4 --price 70")).doesNotContain("already collected");
     }
 
     @Test
     void shouldWarnOfALotThatReturnsToItsFirstBuyerAfterAnotherHasCollectedIt() {
         sellTheLamp();
         desk.run("checkout 4 --paid cash --collected");
-        desk.run("correct fair-1/1 --paddle 5");
+        desk.confirm("correct fair-1/1 --paddle 5");
         desk.run("checkout 5 --paid cash --collected");
-        desk.run("correct fair-1/1 --paddle 4");
+        desk.confirm("correct fair-1/1 --paddle 4");
 
         assertThat(desk.run("checkout")).contains("Lamp was collected by paddle 5, but is sold to paddle 4.");
         desk.run("checkout 4 --collected");
@@ -224,7 +224,7 @@ class DeskCommandsTest {
     void shouldWarnOfACollectedLotThatIsSoldAgain() {
         clerk("begin", "#1 4 60", "close 1");
         desk.run("checkout 4 --paid cash --collected");
-        desk.run("correct fair-1/1 --again");
+        desk.confirm("correct fair-1/1 --again");
         clerk("#1 5 50", "close 1");
 
         assertThat(desk.run("checkout")).contains("Lamp was collected by paddle 4, but is sold to paddle 5.");
@@ -294,7 +294,7 @@ class DeskCommandsTest {
         sellTheLamp();
         desk.run("checkout 4 --paid cash");
 
-        assertThat(desk.run("cancel fair-1 --yes")).contains("A refund of 60.00 EUR is due to paddle 4.");
+        assertThat(desk.confirm("cancel fair-1")).contains("Paddle 4 would have paid 60.00 EUR too much.");
 
         desk.run("ledger --reverse 2");
         assertThat(desk.run("checkout 4")).contains("Total 60.00 EUR: paid");

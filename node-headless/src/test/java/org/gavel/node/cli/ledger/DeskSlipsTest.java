@@ -46,13 +46,11 @@ class DeskSlipsTest {
     void shouldRequireYesOfAScriptForAnOverpaymentAndARefund() {
         assertThat(desk.run(USAGE, "checkout 4 --paid cash --amount 500")).contains("450.00 too much", "--yes");
         assertThat(desk.run("ledger")).contains("no entries");
-        assertThat(desk.run("checkout 4 --paid cash --amount 500 --json --yes"))
-                .contains("\"dueCents\":-45000", "owes 50.00, so 500.00 is 450.00 too much", "'ledger --reverse 1'");
+        assertThat(desk.run("checkout 4 --paid cash --amount 500 --json --yes")).contains("\"dueCents\":-45000");
         assertThat(desk.program.out).hasSize(1);
 
         assertThat(desk.run(USAGE, "checkout 4 --paid cash --amount 50")).contains("refund", "--yes");
-        assertThat(desk.run("checkout 4 --paid cash --amount 50 --yes"))
-                .contains("50.00 is booked as a refund", "'ledger --reverse 2'");
+        assertThat(desk.run("checkout 4 --paid cash --amount 50 --yes")).contains("refund of 400.00 due");
     }
 
     @Test
@@ -95,11 +93,12 @@ class DeskSlipsTest {
     }
 
     @Test
-    void shouldStillWarnWhenToldNotToAsk() {
+    void shouldNotAskWhenToldNotTo() {
         answer("no");
 
         assertThat(desk.run("checkout 4 --paid cash --amount 500 --yes"))
-                .contains("450.00 too much", "'ledger --reverse 1'");
+                .contains("refund of 450.00 due")
+                .doesNotContain("yes");
     }
 
     @Test
@@ -186,7 +185,7 @@ class DeskSlipsTest {
         desk.run("guests 7 Di Voss");
 
         assertThat(desk.run("results --totals")).containsPattern("Di Voss +2 +70.00");
-        assertThat(desk.run("correct fair-1/1 --paddle 7")).contains("Di Voss (7) is the seller of lot 1.");
+        assertThat(desk.confirm("correct fair-1/1 --paddle 7")).contains("Di Voss (7) is the seller of lot 1.");
     }
 
     @Test

@@ -106,7 +106,8 @@ class HistoryCommandsTest {
         run("bid", id, "700", "--as", "Late");
 
         assertThat(run("bids", id)).contains("Anna", "ended early", "Late");
-        assertThat(run("correct", id, "--runner-up")).contains("Anna", "500.00");
+        assertThat(run("correct", id, "--runner-up")).contains("500.00 may be below", "--yes");
+        assertThat(run("correct", id, "--runner-up", "--yes")).contains("Anna", "500.00");
         assertThat(run("results")).contains("Anna");
     }
 

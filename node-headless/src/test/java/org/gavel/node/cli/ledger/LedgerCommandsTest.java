@@ -141,8 +141,9 @@ class LedgerCommandsTest {
         assertBill("checkout 47 --paid card --amount 16", 6_600, 5_000, false);
         assertBill("checkout 47 --paid cash", 6_600, 0, true);
         assertBill("checkout 47 --undo-payment", 6_600, 5_000, false);
-        succeed("correct evening-1/1 --void");
-        assertThat(program.err).containsExactly("A refund of 16.00 EUR is due to paddle 47.");
+        assertThat(run("correct evening-1/1 --void")).isEqualTo(2);
+        assertThat(program.err).singleElement().asString().contains("would be due a refund");
+        succeed("correct evening-1/1 --void --yes");
         assertBill("checkout 47", 0, -1_600, true);
     }
 
@@ -244,7 +245,7 @@ class LedgerCommandsTest {
     @Test
     void shouldRefundAPartOfWhatWasOverpaid() {
         succeed("checkout 47 --paid cash");
-        succeed("correct evening-1/1 --void");
+        succeed("correct evening-1/1 --void --yes");
         succeed("charge 47 16 Dinner");
         assertBill("checkout 47 --paid cash --amount 20 --yes", 1_600, -3_000, true);
 

@@ -42,11 +42,11 @@ class SecondChanceTest {
 
     private void enterPaper(String sheet) throws IOException {
         Files.writeString(folder.resolve("paper.txt"), sheet);
-        desk.run("correct fair-1 --paper @paper.txt --reason sheets");
+        desk.run("correct fair-1 --paper @paper.txt --reason sheets --yes");
     }
 
     private void assertSells(String option, String sale) {
-        assertThat(desk.run("correct fair-1/1 " + option)).contains("sold to paddle " + sale + ".00");
+        assertThat(desk.run("correct fair-1/1 --yes " + option)).contains("sold to paddle " + sale + ".00");
     }
 
     private void assertNobodyIsLeft() {
@@ -82,18 +82,17 @@ class SecondChanceTest {
     }
 
     @Test
-    void shouldWarnOfAPaperBidThatMayBeBelowTheStartPrice() throws IOException {
+    void shouldAskAboutAPaperBidThatIsBelowTheStartPrice() throws IOException {
         closeAfter("11 20", "12 100");
         enterPaper("1 13 50\n1 14 5");
 
-        assertThat(desk.run("correct fair-1/1 --next-bidder"))
+        assertThat(desk.confirm("correct fair-1/1 --next-bidder"))
                 .contains("13 for 50")
                 .doesNotContain("start price");
         assertThat(desk.run("correct fair-1/1 --next-bidder"))
                 .contains("11 for 20")
                 .doesNotContain("start price");
-        assertThat(desk.run("correct fair-1/1 --next-bidder"))
-                .contains("paper bid of 5.00 may be below this lot's start price");
+        assertThat(desk.confirm("correct fair-1/1 --next-bidder")).contains("5.00 is below the start price of 10.00");
     }
 
     @Test
@@ -102,9 +101,11 @@ class SecondChanceTest {
         desk.run("clerk fair-1 close all");
         enterPaper("3 13 130\n3 14 120");
 
-        assertThat(desk.run("correct fair-1/3 --next-bidder")).contains("120.00 may be below this lot's reserve");
+        assertThat(desk.confirm("correct fair-1/3 --next-bidder"))
+                .contains("Paddle 14")
+                .doesNotContain("reserve");
         assertThat(desk.run(ExitCode.USAGE, "correct fair-1/3 --next-bidder"))
-                .contains("50.00 is below this lot's reserve", "--yes");
+                .contains("50.00 is below the reserve of 80.00", "--yes");
     }
 
     @Test
@@ -151,7 +152,7 @@ class SecondChanceTest {
     @Test
     void shouldStayWithTheRunnerUpAfterACheaperSaleByHand() {
         closeAfter("11 20", "12 50", "13 100");
-        desk.run("correct fair-1/1 --paddle 14 --price 15");
+        desk.confirm("correct fair-1/1 --paddle 14 --price 15");
 
         assertSells("--runner-up", "12 for 50");
         assertSells("--runner-up", "12 for 50");
@@ -259,7 +260,7 @@ class SecondChanceTest {
         desk.run("clerk fair-1 #3 41 40");
         desk.run("clerk fair-1 #3 42 70");
         desk.run("clerk fair-1 close all");
-        desk.run("correct fair-1/3 --paddle 42 --price 70");
+        desk.confirm("correct fair-1/3 --paddle 42 --price 70");
 
         assertThat(desk.run("correct fair-1/3 --runner-up --yes")).contains("sold to paddle 41 for 40.00");
         assertThat(desk.run("correct fair-1/3 --runner-up --yes")).contains("sold to paddle 41 for 40.00");
@@ -298,7 +299,7 @@ class SecondChanceTest {
         desk.run("clerk fair-1 #3 41 40");
         desk.run("clerk fair-1 #3 42 70");
         desk.run("clerk fair-1 close all");
-        desk.run("correct fair-1/3 --paddle 42 --price 70");
+        desk.confirm("correct fair-1/3 --paddle 42 --price 70");
         desk.run("correct fair-1/3 --runner-up --yes");
 
         assertThat(desk.run(4, "correct fair-1/3 --next-bidder")).contains(NextBidder.NONE_LEFT);

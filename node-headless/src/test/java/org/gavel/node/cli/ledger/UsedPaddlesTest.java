@@ -43,9 +43,9 @@ class UsedPaddlesTest {
 
     @Test
     void shouldNotAllotThePaddlesOfACorrectionOrOfPaperBids() throws IOException {
-        desk.run("correct fair-1/1 --paddle 501 --price 300");
+        desk.confirm("correct fair-1/1 --paddle 501 --price 300");
         Files.writeString(folder.resolve("paper.txt"), "2 502 130\n2 503 120");
-        desk.run("correct fair-1 --paper @paper.txt");
+        desk.confirm("correct fair-1 --paper @paper.txt");
 
         assertThat(checkIn("Dora")).isEqualTo(504);
         assertThat(checkIn("Emil")).isEqualTo(505);
@@ -54,7 +54,7 @@ class UsedPaddlesTest {
 
     @Test
     void shouldNotAllotThePaddleOfAReversedEntry() {
-        desk.run("correct fair-1/1 --paddle 501");
+        desk.confirm("correct fair-1/1 --paddle 501");
         desk.run("ledger --reverse 3");
 
         assertThat(checkIn("Dora")).isEqualTo(502);

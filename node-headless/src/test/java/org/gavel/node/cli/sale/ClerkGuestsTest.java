@@ -66,7 +66,7 @@ class ClerkGuestsTest {
         assertThat(run("guests", "12", "John", "Smith")).contains(command);
         assertThat(run("guests", "12", "Jon", "Smyth", "John", "Smith")).contains(command);
         run(Pattern.compile("\"([^\"]*)\"|\\S+")
-                .matcher(command)
+                .matcher(command + " --yes")
                 .results()
                 .map(word -> word.group().replace("\"", ""))
                 .toArray(String[]::new));
@@ -81,15 +81,15 @@ class ClerkGuestsTest {
 
     @Test
     void anExtraZeroIsQuestionedInABidAndInACorrection() {
-        assertThat(prompt("sale-1", "7 400", "no", "7", "sold", "correct 1 price 400", "no", "correct 1 price 20"))
+        assertThat(prompt("sale-1", "7 400", "no", "7", "sold", "correct 1 price 400", "no", "correct 1 price 50"))
                 .contains("at least ten times the asking price of 40.00", "ten times the present price of 40.00");
-        assertThat(run("correct", "sale-1/1", "--price", "200")).contains("ten times the present price of 20.00");
+        assertThat(run("correct", "sale-1/1", "--price", "500")).contains("ten times the present price of 50.00");
     }
 
     @Test
-    void theRunnerUpMayNotHaveReachedTheReserve() {
+    void theRunnerUpIsComparedWithTheReserve() {
         prompt("sale-1", "passed", "next", "7", "8 200", "sold");
-        assertThat(run("correct", "sale-1/2", "--runner-up")).contains("100.00 may be below");
+        assertThat(run("correct", "sale-1/2", "--runner-up")).contains("100.00 is below the reserve of 150.00");
     }
 
     @Test

@@ -78,7 +78,7 @@ class FixedPriceCommandsTest {
     void shouldUndoOnlyATicketThatThePaddleStillHolds() {
         beginSilentSale();
         clerk(0, "#2 101 101 buy");
-        terminal.run("correct eve-1/2/2 --paddle 102 --as clara");
+        terminal.confirm("correct eve-1/2/2 --paddle 102 --as clara");
         assertThat(clerk(0, "#2 101 undo")).startsWith("took back the purchase by paddle 101");
         assertThat(terminal.run("checkout 102 --as clara")).contains("2/2");
         clerk(4, "#2 101 undo");
@@ -94,7 +94,7 @@ class FixedPriceCommandsTest {
         clerk(0, "void 2/3");
         assertThat(clerk(0, "#2 6 buy")).endsWith("5 sold, none left");
         assertThat(terminal.run("results --as clara")).containsPattern("2/3 .*void");
-        assertThat(terminal.run("ledger --reverse 1 --as clara")).contains("Restoring 2/3 oversells lot 2");
+        assertThat(terminal.confirm("ledger --reverse 1 --as clara")).contains("Restoring 2/3 oversells lot 2");
         assertThat(clerk(4, "#2 7 buy")).contains("sold out");
         assertThat(terminal.run("sale eve-1")).contains("6 sold, 1 too many");
         assertThat(clerk(0, "#2 6 undo")).endsWith("5 sold, none left");
@@ -177,7 +177,7 @@ class FixedPriceCommandsTest {
         terminal.run("guests --merge 5 --into 4 --as clara");
         terminal.run("charge 5 12 Raffle --as clara");
         assertThat(terminal.run("checkout 4 --as clara")).contains("Raffle");
-        terminal.run("ledger --reverse 3 --as clara");
+        terminal.confirm("ledger --reverse 3 --as clara");
         assertThat(terminal.run("checkout 5 --as clara")).contains("Raffle");
         assertThat(terminal.run("checkout 4 --as clara")).doesNotContain("Raffle");
     }

@@ -96,6 +96,13 @@ public final class Ledger {
                 .orElseGet(() -> new Ledger(newSales, newEntries, newCheckedIn, gaps));
     }
 
+    /** Returns this ledger as it would be after one more entry. */
+    public Ledger after(Change change) {
+        List<LedgerEntry> longer = new ArrayList<>(entries);
+        longer.add(new LedgerEntry(entries.size() + 1, Uid.NOBODY, "", 0, "", change));
+        return updated(sales, longer, checkedIn);
+    }
+
     /** Is quicker than {@code equals} for lists that are the same object, or that share their elements. */
     private static <T> boolean isSame(List<T> own, List<T> other) {
         return own == other || own.size() == other.size() && Arrays.equals(own.toArray(), other.toArray());
@@ -598,6 +605,14 @@ public final class Ledger {
     /** Returns the warnings with their amounts in this notation. */
     public List<String> warnings(AmountNotation notation) {
         List<String> warnings = new ArrayList<>(gaps());
+        refundsDue().forEach(bill -> warnings.add(bill.refundSentence(notation)));
+        warnings.addAll(irregularities(notation));
+        return List.copyOf(warnings);
+    }
+
+    /** Returns the warnings that concern neither a gap nor a refund. */
+    public List<String> irregularities(AmountNotation notation) {
+        List<String> warnings = new ArrayList<>();
         for (int paddle : billing.guests.sharedPaddles()) {
             warnings.add("Paddle " + paddle + " belongs to " + guests(paddle).size() + " guests, who are billed "
                     + "separately: " + join(guests(paddle), Guest::label)
@@ -611,7 +626,6 @@ public final class Ledger {
                                 bill.currency().isEmpty() && bills(bill.guest()).size() > 1)
                         .forEach(bill -> warnings.add("The amounts without a currency are on a separate bill for "
                                 + bill.guest().label() + "."));
-        refundsDue().forEach(bill -> warnings.add(bill.refundSentence(notation)));
         // A reversed correction, or a void before a second sale, also gives a lot to another guest.
         entries.stream()
                 .filter(entry ->

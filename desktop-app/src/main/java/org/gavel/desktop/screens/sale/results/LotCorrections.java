@@ -1,19 +1,17 @@
 package org.gavel.desktop.screens.sale.results;
 
-import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import javafx.scene.control.TextField;
 import org.gavel.desktop.model.items.MoneyFormat;
+import org.gavel.desktop.screens.ledger.DoubtDialog;
 import org.gavel.desktop.screens.ledger.FormDialog;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.node.client.NextBidder;
-import org.gavel.node.client.prompts.CorrectionDoubts;
+import org.gavel.node.client.prompts.LedgerChanges;
 import org.gavel.protocol.auction.SaleWord;
-import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
@@ -39,22 +37,15 @@ final class LotCorrections {
         form.show(desk, "Correct it", () -> {
             FormDialog.require(buyer, price);
             Change change = correction(source.ledger(), row, buyer.getText(), price.getText());
-            return () -> confirm(
-                    CorrectionDoubts.before(source.ledger(), row, change, MoneyFormat.notation()),
-                    recording(change, reason));
+            return () -> confirm(source.ledger(), change, recording(change, reason));
         });
     }
 
-    private void confirm(List<String> doubts, Runnable record) {
-        if (doubts.isEmpty()) {
-            record.run();
-            return;
-        }
-        Dialogs.confirm(
-                desk,
-                new Dialogs.Question(
-                        "results-doubt", CorrectionDoubts.QUESTION, String.join(" ", doubts), "Correct it", "Cancel"),
-                record);
+    private void confirm(Ledger ledger, Change change, Runnable record) {
+        desk.notifyFailure(
+                LedgerChanges.read(desk.house(), ledger, change)
+                        .thenAcceptAsync(entry -> DoubtDialog.confirm(desk, entry, record), desk.ui()),
+                NOT_CONFIRMED);
     }
 
     private static String buyerText(ResultRow row) {
@@ -102,35 +93,30 @@ final class LotCorrections {
         TextField reason = reason(form);
         form.show(desk, "Void the sale", () -> {
             Change change = source.ledger().changes().voidSale(row.saleId(), row.lot());
-            return () -> confirm(
-                    CorrectionDoubts.before(source.ledger(), row, change, MoneyFormat.notation()),
-                    recording(change, reason));
+            return () -> confirm(source.ledger(), change, recording(change, reason));
         });
     }
 
-    /** @param lot the lot as its sale shows it, which tells whether it has a reserve */
-    void sellToRunnerUp(ResultRow row, LotInfo lot) {
+    void sellToRunnerUp(ResultRow row) {
         desk.notifyFailure(
                 NextBidder.find(desk.house(), source.ledger(), row)
                         .thenAcceptAsync(
                                 found -> found.ifPresentOrElse(
-                                        next -> sellTo(next, row, lot),
+                                        next -> sellTo(next, row),
                                         () -> desk.notify(Notice.warning(
                                                 "No further bidder", LedgerModel.sentence(NextBidder.NONE_LEFT)))),
                                 desk.ui()),
                 "The bids could not be read");
     }
 
-    private void sellTo(NextBidder next, ResultRow row, LotInfo lot) {
+    private void sellTo(NextBidder next, ResultRow row) {
         String offer = "The runner-up is " + next.label() + ", with a bid of "
                 + LedgerModel.money(next.cents(), row.currency()) + ".";
         FormDialog form = form("results-runner-up", "Change the buyer of", row, offer);
         TextField reason = reason(form);
         form.show(desk, "Sell to the runner-up", () -> {
             Change change = next.sale(source.ledger(), row);
-            return () -> confirm(
-                    CorrectionDoubts.beforeRunnerUp(source.ledger(), row, change, lot, MoneyFormat.notation()),
-                    recording(change, reason));
+            return () -> confirm(source.ledger(), change, recording(change, reason));
         });
     }
 
@@ -154,7 +140,11 @@ final class LotCorrections {
                                                             "Not put up again", LedgerModel.sentence(answer.reason()))),
                                     desk.ui()),
                     NOT_CONFIRMED));
-            return () -> confirm(CorrectionDoubts.aboutTakingAway(source.ledger(), row), reoffer);
+            if (!row.isSold()) {
+                return reoffer;
+            }
+            Change takingAway = source.ledger().changes().voidSale(row.saleId(), row.lot());
+            return () -> confirm(source.ledger(), takingAway, reoffer);
         });
     }
 

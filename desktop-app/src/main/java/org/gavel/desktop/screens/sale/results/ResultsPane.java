@@ -110,7 +110,7 @@ public final class ResultsPane extends VBox implements SaleTab {
                 "Sell to the runner-up…",
                 "results-runner-up-lot",
                 row -> !source.ledger().hasFixedPrice(row),
-                row -> dialogs.sellToRunnerUp(row, sale.info().lot(row.lot())));
+                dialogs::sellToRunnerUp);
         correction(
                 "Put up again…",
                 "results-reoffer-lot",

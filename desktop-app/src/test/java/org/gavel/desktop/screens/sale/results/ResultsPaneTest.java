@@ -16,7 +16,8 @@ import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.SaveDialog;
-import org.gavel.node.client.prompts.CorrectionDoubts;
+import org.gavel.node.client.prompts.Doubt;
+import org.gavel.node.client.prompts.LedgerChanges;
 import org.gavel.protocol.client.view.SaleResults;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
@@ -86,8 +87,10 @@ class ResultsPaneTest {
 
     private List<String> doubts(String buyer, String price) {
         Ledger ledger = cluster.ledger();
-        return CorrectionDoubts.before(
-                ledger, ledger.row(lots.info().saleId(), "1"), correction(buyer, price), MoneyFormat.notation());
+        return new LedgerChanges(ledger, List.of(correction(buyer, price)), lots.info())
+                .assess(MoneyFormat.notation()).doubts().stream()
+                        .map(Doubt::sentence)
+                        .toList();
     }
 
     private Change correction(String buyer, String price) {

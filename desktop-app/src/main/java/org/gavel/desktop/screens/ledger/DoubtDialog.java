@@ -1,0 +1,27 @@
+package org.gavel.desktop.screens.ledger;
+
+import org.gavel.desktop.model.items.MoneyFormat;
+import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Dialogs;
+import org.gavel.node.client.prompts.Assessment;
+import org.gavel.node.client.prompts.Entry;
+
+/** Asks about a doubtful entry before it is recorded. */
+public final class DoubtDialog {
+    public static final String ID = "entry-doubt";
+
+    private DoubtDialog() {}
+
+    /** Runs {@code record} at once if the entry has no doubt, and otherwise after the user has confirmed it. */
+    public static void confirm(Desk desk, Entry entry, Runnable record) {
+        Assessment assessment = entry.assess(MoneyFormat.notation());
+        if (!assessment.isDoubtful()) {
+            record.run();
+            return;
+        }
+        Dialogs.confirm(
+                desk,
+                new Dialogs.Question(ID, assessment.question(), assessment.reasons(), assessment.action(), "Cancel"),
+                record);
+    }
+}
