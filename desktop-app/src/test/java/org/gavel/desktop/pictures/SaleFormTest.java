@@ -12,6 +12,7 @@ import java.util.List;
 import javafx.scene.text.Text;
 import org.gavel.desktop.screens.sale.lists.EncodingChoice;
 import org.gavel.desktop.screens.sale.lists.SaleForm;
+import org.gavel.desktop.screens.sale.lists.SaleStart;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
@@ -50,6 +51,24 @@ class SaleFormTest {
             TestWindow.run(() -> ((EncodingChoice) studio.app().scene().lookup("#import-encoding")).select(turkish));
 
             studio.awaitText("#import-details", "Bakır");
+        }
+    }
+
+    @Test
+    void shouldAskBeforeItUsesADoubtfulList(@TempDir Path folder) throws IOException {
+        Path list = Files.writeString(
+                folder.resolve("fair.csv"), "Lot,Title,Value\n1,Ayşe's rug,500\n", Charset.forName("windows-1254"));
+        try (Studio studio = new Studio(1_200, 780)) {
+            fillIn(studio, list);
+
+            studio.press(Ids.Sale.FORM_OPEN);
+
+            studio.awaitText("#" + SaleStart.DOUBT + " .label", "Lot 1 has no start price");
+            studio.awaitText("#" + SaleStart.DOUBT + " .label", "Ayþe");
+            assertThat(studio.answer(studio.app().house().list()).auctions()).isEmpty();
+
+            studio.press(Ids.yes(SaleStart.DOUBT));
+            studio.passUntil("the clerk's screen", () -> studio.shows(Ids.Sale.CLERK_LINE));
         }
     }
 

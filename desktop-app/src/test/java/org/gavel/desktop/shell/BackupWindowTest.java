@@ -91,6 +91,22 @@ class BackupWindowTest {
     }
 
     @Test
+    void shouldAskBeforeItOpensAnIncompleteBackup(@TempDir Path stick) {
+        TestWindow.run(window.window()::startWithChoice);
+        press("start-backup");
+        type("open-backup-file", stick.resolve("incomplete.gavel").toString());
+        type("open-backup-words", FakeEvent.WORDS);
+        press(Ids.yes(BackupDialogs.OPEN));
+
+        await("#" + BackupDialogs.DOUBT + " .label", "charges and payments may be missing");
+        assertThat(event.calls).isEmpty();
+
+        press(Ids.yes(BackupDialogs.DOUBT));
+        await("#event-title", FakeEvent.TITLE);
+        assertThat(event.calls).containsExactly("restore incomplete.gavel with " + FakeEvent.WORDS + " on lan");
+    }
+
+    @Test
     void shouldOfferABackupOrWhatCanBeReadOfADamagedEvent() {
         event.remember(false, "lan");
         event.startWith(

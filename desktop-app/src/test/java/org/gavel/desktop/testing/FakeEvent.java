@@ -40,6 +40,7 @@ import org.gavel.node.client.event.EventProblem;
 import org.gavel.node.client.event.NextStep;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.client.event.StrayCopies;
+import org.gavel.node.client.prompts.BackupEntry;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.node.event.Comparison;
 import org.gavel.node.event.EventNetwork;
@@ -401,6 +402,13 @@ public final class FakeEvent implements EventAccess, FeedSource {
     public SavedBackup saveOldCopy(String name, Path file) throws InterruptedException {
         started("save the old copy of " + name);
         return new SavedBackup(file, 2, 0, List.of("This is the old copy."), true);
+    }
+
+    /** A backup is incomplete if its name says so. */
+    @Override
+    public BackupEntry backupEntry(Path file, Phrase passphrase) {
+        return new BackupEntry(
+                file.getFileName().toString().contains("incomplete") ? List.of("The event is paused.") : List.of());
     }
 
     @Override

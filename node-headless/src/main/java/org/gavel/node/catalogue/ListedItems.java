@@ -15,10 +15,13 @@ import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.lots.LotsFile;
 import org.gavel.node.catalogue.lots.LotsFileException;
+import org.gavel.node.client.prompts.Assessment;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.client.NewItem;
+import org.gavel.protocol.money.AmountNotation;
+import org.gavel.protocol.text.PlainText;
 
 /**
  * Converts an organiser's list of lots to items. A lot's number becomes the item's ID. A missing start price or
@@ -30,8 +33,15 @@ public final class ListedItems {
     static ItemCatalogue read(Path file, Consumer<String> onNote) throws LotsFileException {
         try {
             LotList list = LotsFile.read(file, LotsFile.Hints.NONE.with(Advice.FILE));
+            ItemCatalogue items = byNumber(list, file);
+            Assessment assessment = list.entry().assess(AmountNotation.TERMINAL);
+            if (assessment.isDoubtful()) {
+                throw new LotsFileException(SystemText.name(file) + ": " + PlainText.line(assessment.reasons())
+                        + " A node cannot ask for confirmation, so give every lot a start price and save the file as"
+                        + " UTF-8. A cluster that already has its items needs no --items.");
+            }
             list.notes().forEach(note -> onNote.accept("items file " + SystemText.name(file) + ": " + note));
-            return byNumber(list, file);
+            return items;
         } catch (LotsFileException e) {
             throw new LotsFileException("items file " + e.getMessage(), e);
         }

@@ -16,12 +16,13 @@ import org.gavel.protocol.web.WebLimits;
  * </pre>
  *
  * <p>The first record is a JSON object with {@code name}, {@code title}, {@code savedAtMs} (from format 2),
- * {@code ringBytes} and {@code auctions}, each with {@code group}, {@code index}, {@code timeMs} and {@code bytes}. The
- * snapshots of the ring and of those auctions follow, then each picture behind its ID, and last an empty record.
+ * {@code gaps} (from format 3), each with a {@code text}, {@code ringBytes} and {@code auctions}, each with
+ * {@code group}, {@code index}, {@code timeMs} and {@code bytes}. The snapshots of the ring and of those auctions
+ * follow, then each picture behind its ID, and last an empty record.
  */
 final class BackupFormat {
-    /** A reader of format 1 would ignore the skipped paddles, and so renumber the guests. */
-    static final int NUMBER = 2;
+    /** A reader of format 2 would restore an incomplete backup without asking. */
+    static final int NUMBER = 3;
 
     static final String MAGIC = "GAVELBAK";
     static final String TRAILER = "GAVELEND";
@@ -30,6 +31,10 @@ final class BackupFormat {
             MAGIC.length() + Integer.BYTES + BackupCipher.SALT_BYTES + BackupCipher.CHECK_BYTES + Integer.BYTES;
 
     static final int CONTENTS_BYTES_MAX = 64 << 10;
+    /** A person reads no more warnings than these, and they must leave room in the first record. */
+    static final int GAPS_MAX = 10;
+
+    static final int GAP_CHARS_MAX = 500;
 
     /** A node accepts no larger snapshot from another. */
     static final int STATE_BYTES_MAX = 64 << 20;

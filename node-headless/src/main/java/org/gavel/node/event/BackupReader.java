@@ -43,6 +43,7 @@ final class BackupReader implements AutoCloseable {
     private SeekableByteChannel file;
     private BackupCipher cipher;
     private Instant savedAt;
+    private List<String> gaps;
 
     private BackupReader(Path path) {
         this.path = path;
@@ -113,6 +114,11 @@ final class BackupReader implements AutoCloseable {
         return savedAt;
     }
 
+    /** Returns the warnings with which the event that was read was saved. A backup before format 3 has none. */
+    List<String> gaps() {
+        return gaps;
+    }
+
     /** Returns true if the file is a backup that this passphrase opens. */
     static boolean opensWith(Path path, Phrase passphrase) {
         try (BackupReader reader = open(path)) {
@@ -135,6 +141,9 @@ final class BackupReader implements AutoCloseable {
         }
         savedAt = Instant.ofEpochMilli(
                 contents.numberOr("savedAtMs", Files.getLastModifiedTime(path).toMillis()));
+        gaps = contents.has("gaps")
+                ? contents.list("gaps", BackupFormat.GAPS_MAX, gap -> gap.text("text", BackupFormat.GAP_CHARS_MAX))
+                : List.of();
         byte[] ring = readState(contents.number("ringBytes"));
         List<EventSnapshot.Auction> auctions = new ArrayList<>();
         for (JsonFields one : contents.objects("auctions", DirectoryState.SHARED_AUCTIONS_MAX)) {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.client.prompts.BackupEntry;
 import org.gavel.protocol.identity.RestoredName;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.web.EventField;
@@ -23,6 +24,14 @@ public final class BackupRestorer {
     /** Refuses a file that is plainly not a whole backup, before anybody has to type a passphrase. */
     public static void check(Path file) {
         BackupReader.open(file).close();
+    }
+
+    /** Reads what has to be assessed before a backup is restored. */
+    public static BackupEntry entry(Path file, Phrase passphrase) {
+        try (BackupReader backup = BackupReader.open(file)) {
+            backup.readEvent(passphrase);
+            return new BackupEntry(backup.gaps());
+        }
     }
 
     /**

@@ -234,7 +234,8 @@ public final class BackupSaver {
     private void writeTo(OutputStream out, Function<String, Optional<StoredPicture>> source) throws IOException {
         SavedEvent saved = folder.read();
         BackupWriter writer = new BackupWriter(out, folder.passphrase());
-        writer.writeEvent(saved.name(), ClusterListing.asTitle(event.title()).orElse(saved.title()), event.snapshot());
+        writer.writeEvent(
+                saved.name(), ClusterListing.asTitle(event.title()).orElse(saved.title()), event.snapshot(), warnings);
         for (String id : pictureIds) {
             Optional<StoredPicture> picture = source.apply(id);
             if (picture.isPresent()) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.security.SecureRandom;
+import java.util.List;
 import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.seal.Phrase;
@@ -29,7 +30,7 @@ final class BackupWriter {
         out.write(header.putInt(BackupFormat.checksum(header.array())).array());
     }
 
-    void writeEvent(String name, String title, EventSnapshot snapshot) throws IOException {
+    void writeEvent(String name, String title, EventSnapshot snapshot, List<String> gaps) throws IOException {
         write(JsonFields.bytes(Json.object(
                 "name",
                 name,
@@ -37,6 +38,11 @@ final class BackupWriter {
                 title,
                 "savedAtMs",
                 System.currentTimeMillis(),
+                "gaps",
+                Json.array(
+                        gaps.stream().limit(BackupFormat.GAPS_MAX).toList(),
+                        gap -> Json.object(
+                                "text", gap.substring(0, Math.min(gap.length(), BackupFormat.GAP_CHARS_MAX)))),
                 "ringBytes",
                 snapshot.ring().length,
                 "auctions",

@@ -52,9 +52,9 @@ class ItemsFileTest {
     /** What it does not say is filled in: a step of about a tenth, and the lot's number as a word that can be typed. */
     @Test
     void shouldTakeAnOrganisersList() throws IOException, LotsFileException {
-        Path file = Files.writeString(directory.resolve("list.csv"), "Lot;Item;Price;Reserve;Step\n12 A;Bicycle;80,00;120,00;10,00\n3;Picture;1.250,00;;\n4;Cup;;;\n");
+        Path file = Files.writeString(directory.resolve("list.csv"), "Lot;Item;Price;Reserve;Step\n12 A;Bicycle;80,00;120,00;10,00\n3;Picture;1.250,00;;\n4;Cup;;2,00;\n");
         assertThat(ItemsFile.read(file, note -> {}).items()).containsExactly(Item.of("12-a", "Bicycle", null, 8_000, 1_000, 12_000L), Item.of("3", "Picture", null, 125_000, 10_000, null),
-            Item.of("4", "Cup", null, 50, 50, null));
+            Item.of("4", "Cup", null, 50, 50, 200L));
 
         Files.writeString(file, "Lot;Item\n3;Cup\n#3;Vase\n");
         assertThatThrownBy(() -> ItemsFile.read(file, note -> {})).isInstanceOf(LotsFileException.class).hasMessageContainingAll("row 3", "as lot '3' in row 2");

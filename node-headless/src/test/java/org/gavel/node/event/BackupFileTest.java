@@ -24,13 +24,19 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.gavel.node.cli.Program;
+import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.event.ComputerRole;
+import org.gavel.node.client.prompts.Assessment;
+import org.gavel.node.client.prompts.Doubt;
+import org.gavel.node.client.prompts.DoubtKind;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
 import org.gavel.node.server.recovery.RestorableEvent;
 import org.gavel.node.text.AtomicFile;
 import org.gavel.protocol.client.EventSnapshot;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.money.AmountNotation;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.wire.ClusterListing;
@@ -296,6 +302,11 @@ class BackupFileTest {
         assertThat(BackupSaver.saveOwnCopy(store(fixture(), WORDS), file, gaps))
                 .isEqualTo(new SavedBackup(file, 1, 0, gaps, true));
 
+        Assessment assessment = BackupRestorer.entry(file, WORDS).assess(AmountNotation.TERMINAL);
+        assertThat(assessment.doubts()).map(Doubt::kind).containsExactly(DoubtKind.INCOMPLETE_BACKUP);
+        assertThat(assessment.reasons()).contains("charges and payments may be missing", gaps.get(0));
+        assertThat(BackupRestorer.entry(fixture(), WORDS).gaps()).isEmpty();
+
         Files.setLastModifiedTime(file, FileTime.from(Instant.EPOCH));
         try (BackupReader backup = BackupReader.open(file)) {
             assertThat(backup.readEvent(WORDS).event().openSales()).hasSize(1);
@@ -344,5 +355,19 @@ class BackupFileTest {
 
         assertThat(files(stick)).containsExactly(earlier);
         assertThat(earlier).hasSameBinaryContentAs(fixture());
+    }
+
+    @Test
+    void shouldNotLetAScriptRestoreAnIncompleteBackupUnasked() throws Exception {
+        Path file = stick.resolve("paused.gavel");
+        BackupSaver.saveOwnCopy(store(fixture(), WORDS), file, List.of());
+        Path words = Files.writeString(stick.resolve("words.txt"), WORDS.toString());
+        Program program = new Program();
+
+        int exitCode = program.run(
+                "event", "restore", file.toString(), "--passphrase-file", words.toString(), "--bind", "loopback");
+
+        assertThat(exitCode).isEqualTo(ExitCode.USAGE);
+        assertThat(program.err).singleElement().asString().contains("saved as incomplete", "may be missing", "--yes");
     }
 }

@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.client.event.StrayCopies;
+import org.gavel.node.client.prompts.BackupEntry;
 import org.gavel.node.client.web.WebAddresses;
 import org.gavel.node.event.Comparison;
 import org.gavel.node.event.EventNetwork;
@@ -91,6 +92,9 @@ public interface EventAccess {
 
     /** Continues an event from a backup, as a new event of this computer whose open sales are in a break. */
     Restored restore(Path file, Phrase passphrase, EventNetwork network) throws InterruptedException;
+
+    /** Reads what has to be assessed before a backup is restored. */
+    BackupEntry backupEntry(Path file, Phrase passphrase);
 
     /** Asks an event how its computers are doing. */
     default CompletableFuture<EventHealth> health(AuctionHouse house, Uid own) {

@@ -10,6 +10,7 @@ import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.Waiting;
 import org.gavel.node.client.event.StrayCopies;
+import org.gavel.node.client.prompts.BackupEntry;
 import org.gavel.node.event.BackupRestorer;
 import org.gavel.node.event.BackupSaver;
 import org.gavel.node.event.Comparison;
@@ -163,6 +164,11 @@ public final class LocalEvents implements EventAccess {
     public Restored restore(Path file, Phrase passphrase, EventNetwork network) throws InterruptedException {
         RestoredBackup backup = BackupRestorer.restore(events, file, passphrase, network);
         return new Restored(find(backup.name()), backup);
+    }
+
+    @Override
+    public BackupEntry backupEntry(Path file, Phrase passphrase) {
+        return BackupRestorer.entry(file, passphrase);
     }
 
     /** Returns the event if its service runs and keeps asking for admission, and otherwise throws the failure. */

@@ -19,7 +19,9 @@ import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
 import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.desktop.model.event.KnownEvent;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
@@ -27,6 +29,7 @@ import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.TaskDialog;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.client.prompts.Assessment;
 import org.gavel.node.event.EventNetwork;
 import org.gavel.node.event.SavedBackup;
 import org.gavel.node.text.SystemText;
@@ -38,6 +41,7 @@ import org.gavel.protocol.text.PlainText;
 public final class BackupDialogs {
     public static final String SAVE = "save-backup";
     public static final String OPEN = "open-backup";
+    public static final String DOUBT = "backup-doubt";
     public static final String REPORT = "backup-report";
 
     private static final double REPORT_WIDTH_EM = 35;
@@ -154,20 +158,53 @@ public final class BackupDialogs {
         TextField name = HostingDialogs.field(
                 form, OPEN + "-name", "Your name", desk.settings().name());
         HostingDialogs hosting = new HostingDialogs(desk, access);
-        Supplier<Callable<EventAccess.Restored>> read = () -> {
+        Supplier<Callable<Opening>> read = () -> {
             Path chosen = path(file);
             Phrase passphrase = HostingInput.words(words.getText());
             hosting.useName(name.getText());
-            return () -> access.restore(chosen, passphrase, network);
+            Callable<EventAccess.Restored> restore = () -> access.restore(chosen, passphrase, network);
+            return () -> {
+                Assessment assessment = access.backupEntry(chosen, passphrase).assess(MoneyFormat.notation());
+                return assessment.isDoubtful() ? asking(assessment, restore) : opened(restore.call());
+            };
         };
-        new TaskDialog<>(
+        showOpening(form, read);
+    }
+
+    /**
+     * What follows an attempt to open a backup.
+     *
+     * @param notice offers the next step if the user has closed the dialog
+     */
+    private record Opening(Runnable next, Notice notice) {}
+
+    private TaskDialog<Opening> showOpening(VBox form, Supplier<Callable<Opening>> read) {
+        return new TaskDialog<>(
                 desk,
                 OPEN,
                 "Open a backup",
                 form,
-                new TaskDialog.Task<>("Open", HostingDialogs.STARTING, read, this::showRestored, restored -> Notice.of(
-                                restored.event().saved().title(), "The event is ready.")
-                        .withAction("Open", () -> showRestored(restored))));
+                new TaskDialog.Task<>(
+                        "Open",
+                        HostingDialogs.STARTING,
+                        read,
+                        opening -> opening.next().run(),
+                        opening -> opening.notice().withAction("Open", opening.next())));
+    }
+
+    private Opening opened(EventAccess.Restored restored) {
+        return new Opening(
+                () -> showRestored(restored), Notice.of(restored.event().saved().title(), "The event is ready."));
+    }
+
+    private Opening asking(Assessment assessment, Callable<EventAccess.Restored> restore) {
+        Dialogs.Question question = new Dialogs.Question(
+                DOUBT, assessment.question(), PlainText.line(assessment.reasons()), assessment.action(), "Cancel");
+        Runnable confirmed = () ->
+                showOpening(new VBox(), () -> () -> opened(restore.call())).start();
+        return new Opening(
+                () -> Dialogs.confirm(desk, question, confirmed),
+                Notice.warning("The backup is not open yet", "It was saved as incomplete."));
     }
 
     private static FileChooser.ExtensionFilter filter() {

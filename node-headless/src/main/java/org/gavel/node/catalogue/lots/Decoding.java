@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.gavel.node.client.prompts.ListText;
 import org.gavel.node.text.SavedText;
 
 /**
@@ -12,16 +13,22 @@ import org.gavel.node.text.SavedText;
  *
  * @param encoding the encoding in which the list was read, or null for a workbook
  * @param note shows the words that a wrong code page would garble; it is empty for Unicode, which is never in doubt
+ * @param guessed true unless the user has named the encoding
  */
-public record Decoding(Charset encoding, Optional<String> note) {
-    static final Decoding NONE = new Decoding(null, Optional.empty());
+public record Decoding(Charset encoding, Optional<String> note, boolean guessed) {
+    static final Decoding NONE = new Decoding(null, Optional.empty(), false);
 
     private static final int WORDS_SHOWN_MAX = 12;
     private static final Pattern WORD = Pattern.compile("[^\\s\\p{Cc};,|\"]{1,30}");
 
-    static Decoding of(String text, Charset encoding, Advice advice) {
+    /** Returns the list's text as an entry, which is doubtful if a guess may have garbled its words. */
+    public ListText entry() {
+        return new ListText(note.filter(any -> guessed));
+    }
+
+    static Decoding of(String text, Charset encoding, boolean guessed, Advice advice) {
         if (SavedText.isUnicode(encoding)) {
-            return new Decoding(encoding, Optional.empty());
+            return new Decoding(encoding, Optional.empty(), guessed);
         }
         List<String> words = WORD.matcher(text)
                 .results()
@@ -36,6 +43,7 @@ public record Decoding(Charset encoding, Optional<String> note) {
                         ? Optional.empty()
                         : Optional.of("the list is not Unicode, and was read as " + encoding.name() + ": "
                                 + String.join(", ", words) + "; if these words look wrong, "
-                                + advice.chooseEncoding()));
+                                + advice.chooseEncoding()),
+                guessed);
     }
 }

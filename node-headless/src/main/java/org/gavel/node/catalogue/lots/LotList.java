@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.gavel.node.client.prompts.LotsEntry;
 import org.gavel.protocol.auction.SaleWay;
 
 /**
@@ -52,6 +53,25 @@ public record LotList(
                 : Optional.of("a live sale has no buy now, so the buy-now "
                         + (priced == 1 ? "price of 1 lot is" : "prices of " + priced + " lots are")
                         + " not offered; a timed or silent sale offers them");
+    }
+
+    /** Returns the list as the lots of a new sale, or as new items. */
+    public LotsEntry entry() {
+        return new LotsEntry(
+                reading.decoding().entry(),
+                lots.stream()
+                        .map(lot -> new LotsEntry.Change(
+                                lot.toSell(), null, lot.startPriceCents() != null, Optional.empty()))
+                        .toList(),
+                currency);
+    }
+
+    /** Returns the report without the note that {@link #entry} states as a doubt. */
+    public List<String> reportBesideDoubts() {
+        Optional<String> guess = reading.decoding().entry().guess();
+        return report().stream()
+                .filter(line -> !guess.equals(Optional.of(line)))
+                .toList();
     }
 
     /** Returns the lines that say how the list was read, followed by the notes. */

@@ -54,7 +54,7 @@ final class TextTable {
         } catch (CharacterCodingException e) {
             throw new IOException("it is not text in " + encoding.name() + "; " + advice.chooseEncoding(), e);
         }
-        decoding = Decoding.of(text, encoding, advice);
+        decoding = Decoding.of(text, encoding, chosen == null, advice);
     }
 
     /** Shrinks each empty row to its line break, which keeps the numbers of the rows, and drops those at the end. */

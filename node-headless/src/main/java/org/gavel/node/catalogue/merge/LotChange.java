@@ -6,13 +6,12 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongFunction;
-import java.util.stream.Collectors;
+import org.gavel.node.client.prompts.LotsEntry;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
-import org.gavel.protocol.notation.Sellers;
 
 /**
  * What one row of a list does to a sale.
@@ -165,43 +164,9 @@ public record LotChange(Kind kind, SaleLot lot, LotInfo before, List<String> det
                 + (details.isEmpty() ? "" : ": " + String.join("; ", details));
     }
 
-    /** Returns the sentences that a person has to confirm. */
-    List<String> risks(LongFunction<String> money) {
-        List<String> risks = new ArrayList<>();
-        if (kind == Kind.MOVES_BID) {
-            risks.add("Lot " + lot.number() + " has " + commitments(money) + " for '" + before.title()
-                    + "', and the change may make it a different thing (" + details.get(0) + ").");
-        }
-        if (makesLeaderSeller()) {
-            risks.add("The new seller of lot " + lot.number() + ", '" + lot.seller()
-                    + "', is its high bidder. The bid stays, and any maximum keeps bidding, until the clerk takes it back with '#"
-                    + lot.number() + " undo'.");
-        }
-        return risks;
-    }
-
-    private String commitments(LongFunction<String> money) {
-        if (!before.hasFixedPrice()) {
-            return "a bid of " + money.apply(before.priceCents());
-        }
-        return before.fixedPrice().purchases().stream()
-                .map(purchase -> money.apply(purchase.priceCents()))
-                .distinct()
-                .collect(Collectors.joining(" and ", "purchases at ", ""));
-    }
-
-    boolean makesLeaderSeller() {
-        return before != null
-                && before.isOpen()
-                && before.bids() > 0
-                && isLeader(lot.seller())
-                && !isLeader(before.texts().get(LotField.SELLER));
-    }
-
-    private boolean isLeader(String seller) {
-        return Sellers.isGuest(
-                seller,
-                Objects.requireNonNullElse(before.highBidder().name(), ""),
-                before.highBidder().paddle());
+    /** Returns the facts by which this change is assessed. */
+    LotsEntry.Change entry(boolean statesStartPrice) {
+        return new LotsEntry.Change(
+                lot, before, statesStartPrice, kind == Kind.MOVES_BID ? Optional.of(details.get(0)) : Optional.empty());
     }
 }

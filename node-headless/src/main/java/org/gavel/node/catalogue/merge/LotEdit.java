@@ -12,6 +12,7 @@ import java.util.function.LongFunction;
 import org.gavel.node.catalogue.lots.TypedCells;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClerkCommands;
+import org.gavel.node.client.prompts.ListText;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.PriceRules;
@@ -38,6 +39,7 @@ public final class LotEdit {
     private final String namedCurrency;
 
     private final AmountNotation notation;
+    private final boolean statesStartPrice;
     private final Map<LotPart, Object> changes = new EnumMap<>(LotPart.class);
 
     /**
@@ -49,6 +51,7 @@ public final class LotEdit {
         this.seen = seen;
         this.currency = currency;
         this.notation = notation;
+        statesStartPrice = !typed.getOrDefault(LotPart.START_PRICE, "").isBlank();
         for (LotPart part : LotPart.values()) {
             if (typed.containsKey(part) && !typed.get(part).equals(part.text(seen, currency, notation))) {
                 changes.put(part, part.parse(typed.get(part), currency, notation));
@@ -102,7 +105,8 @@ public final class LotEdit {
 
     /** Returns what the edit does to the sale. */
     public MergePlan plan(SaleInfo sale, LongFunction<String> money) {
-        return MergePlan.of(sale, List.of(appliedTo(sale.listed(number))), true, namedCurrency, money);
+        MergePlan.Row row = new MergePlan.Row(appliedTo(sale.listed(number)), statesStartPrice);
+        return MergePlan.of(sale, List.of(row), true, namedCurrency, ListText.CERTAIN, money);
     }
 
     /** Sends the edit, and returns the lot as it is afterwards. The sale refuses if it no longer has this state. */

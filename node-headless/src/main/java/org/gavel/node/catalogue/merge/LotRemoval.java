@@ -1,10 +1,10 @@
 package org.gavel.node.catalogue.merge;
 
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClerkCommands;
+import org.gavel.node.client.prompts.LotWithdrawal;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.SalePhase;
@@ -32,14 +32,8 @@ public record LotRemoval(SaleInfo sale, LotInfo lot) {
         return sale.phase() == SalePhase.PREPARED && lot.phase() == LotPhase.WAITING;
     }
 
-    /** Returns the warning that a person must confirm if guests have bid on the lot or bought it. */
-    public Optional<String> risk() {
-        if (lot.hasFixedPrice() && lot.fixedPrice().sold() > 0) {
-            return Optional.of("What guests have bought of lot " + lot.lot() + " stays on their bills.");
-        }
-        return lot.isOpen() && lot.bids() > 0
-                ? Optional.of("Lot " + lot.lot() + " has a bid, which will not win it.")
-                : Optional.empty();
+    public LotWithdrawal entry() {
+        return new LotWithdrawal(lot);
     }
 
     public CompletableFuture<Void> send(AuctionHouse house) {

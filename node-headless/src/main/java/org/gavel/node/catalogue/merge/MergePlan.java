@@ -6,14 +6,14 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.lots.Meaning;
 import org.gavel.node.catalogue.merge.LotChange.Kind;
+import org.gavel.node.client.prompts.ListText;
+import org.gavel.node.client.prompts.LotsEntry;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -29,8 +29,9 @@ import org.gavel.protocol.notation.LotNumbers;
  *
  * @param changes one change for each row, in the order in which the rows are sent
  * @param currency the currency that the rows name, or an empty string
+ * @param entry has the doubts about the changes
  */
-public record MergePlan(List<LotChange> changes, String currency) {
+public record MergePlan(List<LotChange> changes, String currency, LotsEntry entry) {
     public MergePlan {
         changes = List.copyOf(changes);
     }
@@ -49,7 +50,7 @@ public record MergePlan(List<LotChange> changes, String currency) {
         List<SaleLot> numbered = list.hasLotNumbers()
                 ? respelt(rows, sale)
                 : TitleMatching.numbered(rows, sale.lots(), field -> list.has(Meaning.of(field)));
-        List<SaleLot> merged = new ArrayList<>();
+        List<Row> merged = new ArrayList<>();
         for (int i = 0; i < rows.size(); i++) {
             Lot row = list.lots().get(i);
             SaleLot lot =
@@ -58,31 +59,53 @@ public record MergePlan(List<LotChange> changes, String currency) {
                 throw new IllegalArgumentException("row " + row.row() + " does not fit the prices that stay ("
                         + complaint + "); change the row, or add columns for those prices");
             });
-            merged.add(lot);
+            merged.add(new Row(lot, row.startPriceCents() != null));
         }
-        return of(sale, merged, list.hasLotNumbers(), list.currency(), money);
+        return of(
+                sale,
+                merged,
+                list.hasLotNumbers(),
+                list.currency(),
+                list.reading().decoding().entry(),
+                money);
     }
 
-    /** @param rows complete lots, under the numbers that they have in the sale */
+    /**
+     * A complete lot, under the number that it has in the sale.
+     *
+     * @param statesStartPrice true if the user has given a start price, which may be zero
+     */
+    record Row(SaleLot lot, boolean statesStartPrice) {}
+
     static MergePlan of(
-            SaleInfo sale, List<SaleLot> rows, boolean hasLotNumbers, String currency, LongFunction<String> money) {
+            SaleInfo sale,
+            List<Row> rows,
+            boolean hasLotNumbers,
+            String currency,
+            ListText text,
+            LongFunction<String> money) {
         Map<String, Long> lotsByTitle = sale.lots().stream()
                 .collect(Collectors.groupingBy(lot -> Titles.key(lot.title()), Collectors.counting()));
-        Map<String, Long> rowsByTitle =
-                rows.stream().collect(Collectors.groupingBy(row -> Titles.key(row.title()), Collectors.counting()));
+        Map<String, Long> rowsByTitle = rows.stream()
+                .collect(Collectors.groupingBy(row -> Titles.key(row.lot().title()), Collectors.counting()));
         boolean live = sale.way() == SaleWay.LIVE;
         List<LotChange> changes = new ArrayList<>();
-        for (SaleLot row : rows) {
+        List<LotsEntry.Change> assessed = new ArrayList<>();
+        for (Row listed : rows) {
+            SaleLot row = listed.lot();
             LotInfo before = sale.lot(row.number());
             String title = Titles.key(row.title());
             boolean sharedTitle = lotsByTitle.getOrDefault(title, 0L) > 1 || rowsByTitle.get(title) > 1;
-            changes.add(before == null ? LotChange.added(row) : LotChange.of(before, row, sharedTitle, live, money));
+            LotChange change =
+                    before == null ? LotChange.added(row) : LotChange.of(before, row, sharedTitle, live, money);
+            changes.add(change);
+            assessed.add(change.entry(listed.statesStartPrice()));
         }
         if (!hasLotNumbers) {
             // A sale inserts a new lot after the row above it, and appends the new lots that lead the list.
             changes.sort(Comparator.comparing(change -> change.kind() != Kind.ADD));
         }
-        return new MergePlan(changes, currency);
+        return new MergePlan(changes, currency, new LotsEntry(text, assessed, sale.currency()));
     }
 
     /** A spreadsheet turns 002 into 2. Such a row gets the sale's number, unless another row means that lot too. */
@@ -147,36 +170,20 @@ public record MergePlan(List<LotChange> changes, String currency) {
         return !change.before().title().equals(change.lot().title());
     }
 
-    /** Returns true if a lot with a bid may become a different thing, which even a script has to confirm. */
-    public boolean movesBid() {
-        return count(Kind.MOVES_BID) > 0;
-    }
-
-    /** Returns the warning that a person must confirm if a bid moves, or a high bidder becomes the lot's seller. */
-    public Optional<String> risk(LongFunction<String> money) {
-        return changes.stream()
-                .flatMap(change -> change.risks(money).stream())
-                .reduce((first, second) -> first + " " + second);
-    }
-
     /**
      * Returns whether confirming this plan also confirms one that was made later, since bids and lots may arrive while
-     * a person reads. It does if the later plan sends the same lots, adds the same ones and moves no further bid.
+     * a person reads. It does if the later plan sends the same lots, adds the same ones and raises no further doubt.
      */
     public boolean covers(MergePlan later) {
         return command().equals(later.command())
                 && numbers(Kind.ADD).equals(later.numbers(Kind.ADD))
-                && numbers(Kind.MOVES_BID).containsAll(later.numbers(Kind.MOVES_BID))
-                && numbers(LotChange::makesLeaderSeller).containsAll(later.numbers(LotChange::makesLeaderSeller));
+                && entry.covers(later.entry);
     }
 
     private List<String> numbers(Kind kind) {
-        return numbers(change -> change.kind() == kind);
-    }
 
-    private List<String> numbers(Predicate<LotChange> wanted) {
         return changes.stream()
-                .filter(wanted)
+                .filter(change -> change.kind() == kind)
                 .map(change -> change.lot().number())
                 .toList();
     }

@@ -2,14 +2,17 @@ package org.gavel.node.cli.event;
 
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
+import org.gavel.node.cli.command.Question;
 import org.gavel.node.event.BackupRestorer;
 import org.gavel.node.event.EventFolder;
 import org.gavel.node.event.EventNetwork;
 import org.gavel.node.event.Events;
 import org.gavel.node.event.RestoredBackup;
+import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Continues an event from a backup. */
@@ -27,11 +30,16 @@ final class RestoreCommand extends EventCommand {
     @Mixin
     NetworkOptions where;
 
+    @Option(names = "--yes", description = "do not ask, even if the backup was saved as incomplete")
+    boolean yes;
+
     @Override
     void run(Events events) throws InterruptedException {
         EventNetwork network = where.network();
         BackupRestorer.check(file);
-        RestoredBackup backup = BackupRestorer.restore(events, file, passphrase.read(context, "the backup"), network);
+        Phrase words = passphrase.read(context, "the backup");
+        Question.confirm(context, yes, BackupRestorer.entry(file, words));
+        RestoredBackup backup = BackupRestorer.restore(events, file, words, network);
         EventFolder folder = events.saved().find(backup.name());
         printStarted(
                 folder,

@@ -7,6 +7,7 @@ import org.gavel.node.catalogue.ListedItems;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.lots.LotsFileException;
 import org.gavel.node.cli.command.BidderCommand;
+import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.sale.ListOptions;
@@ -17,6 +18,7 @@ import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.text.Plurals;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Adds the items of a spreadsheet or a JSON file to the catalogue. */
@@ -41,6 +43,9 @@ final class ImportItemsCommand extends BidderCommand {
     @Mixin
     ListOptions reading;
 
+    @Option(names = "--yes", description = "do not ask, even if items lack a start price or the encoding is a guess")
+    boolean yes;
+
     /** Holds a file's items, and the advice on giving the items other IDs. */
     private record Source(List<Item> items, String remedy) {}
 
@@ -63,10 +68,11 @@ final class ImportItemsCommand extends BidderCommand {
                 return new Source(ItemsFile.readJson(file, "check the path").items(), "give them other IDs");
             }
             LotList list = reading.readUnchecked(file);
-            list.report().forEach(context.lines()::err);
-            reading.confirmEncoding(context, list.reading());
+            list.reportBesideDoubts().forEach(context.lines()::err);
+            List<Item> items = ListedItems.toImport(list, file).items();
+            Question.confirm(context, yes, list.entry());
             return new Source(
-                    ListedItems.toImport(list, file).items(),
+                    items,
                     list.hasLotNumbers()
                             ? "give them other lot numbers, or ignore that column (as in --column Lot=ignore), which"
                                     + " derives every row's ID from its title"

@@ -4,7 +4,6 @@ import com.google.gson.JsonObject;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Optional;
 import org.gavel.node.catalogue.merge.LotEdit;
 import org.gavel.node.catalogue.merge.LotPart;
 import org.gavel.node.catalogue.merge.LotRemoval;
@@ -112,7 +111,8 @@ public final class EditLotCommand extends BidderCommand {
 
     @Option(
             names = "--yes",
-            description = "do not ask, even if a lot with a bid is removed or becomes a different thing")
+            description =
+                    "do not ask, even if the lot lacks a start price, or has a bid and is removed or becomes a different thing")
     boolean yes;
 
     @Override
@@ -154,7 +154,7 @@ public final class EditLotCommand extends BidderCommand {
 
     private int remove(AuctionHouse house, SaleInfo sale) {
         LotRemoval removal = LotRemoval.of(sale, sale.lotNumber(number));
-        confirm(removal.risk(), "Withdraw the lot?");
+        Question.confirm(context, yes, removal.entry());
         await(removal.send(house));
         print(removal.lot().lot(), removal.lot().title(), removal.deletes() ? "removed" : "withdrawn", false);
         return ExitCode.DONE;
@@ -179,11 +179,7 @@ public final class EditLotCommand extends BidderCommand {
         }
         MergePlan plan =
                 edit.plan(seller == null ? sale : new ClerkLedger(house).withLeadersNamed(sale), Money::format);
-        if (plan.movesBid() || !yes && Question.isWelcome(context)) {
-            confirm(plan.risk(Money::format), "Change the lot?");
-        } else {
-            plan.risk(Money::format).map(PlainText::line).ifPresent(context.lines()::err);
-        }
+        Question.confirm(context, yes, plan.entry());
         SaleLot lot = await(edit.send(house, sale));
         boolean pictured = photo != null && publish(pictures, lot);
         print(
@@ -198,10 +194,6 @@ public final class EditLotCommand extends BidderCommand {
         PictureReport report = pictures.call(publisher -> publisher.publishFile(saleId, lot.number(), photo));
         report.problems().forEach(problem -> context.lines().err(PlainText.line(problem)));
         return report.given() > 0;
-    }
-
-    private void confirm(Optional<String> risk, String question) {
-        risk.filter(any -> !yes).ifPresent(sentence -> Question.ask(context, PlainText.line(sentence), question));
     }
 
     private void print(String lot, String lotTitle, String effect, boolean pictured) {

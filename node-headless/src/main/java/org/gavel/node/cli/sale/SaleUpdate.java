@@ -12,14 +12,16 @@ import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClerkCommands;
+import org.gavel.node.client.prompts.Assessment;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.money.AmountNotation;
 import org.gavel.protocol.money.Money;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.wire.Json;
 
-/** Carries out {@code sell --into}: it shows what a list adds and changes, asks, and sends the list. */
+/** Carries out {@code sell --into}: it shows what a list adds and changes, asks about any doubt, and sends the list. */
 record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boolean json) {
     /**
      * Merges a list into the sale.
@@ -34,23 +36,17 @@ record SaleUpdate(AuctionHouse house, CommandContext context, String saleId, boo
         if (!json) {
             plan.lines().forEach(line -> context.lines().out(PlainText.line(line)));
         }
+        Assessment assessment = plan.entry().assess(AmountNotation.TERMINAL);
         if (dryRun) {
-            plan.risk(Money::format).ifPresent(context.lines()::err);
+            assessment.doubts().forEach(doubt -> context.lines().err(PlainText.line(doubt.sentence())));
             print(plan, false, plan.summary() + "; this was a dry run, so " + saleId + " is unchanged");
             return;
         }
-        if (!confirmed && (plan.movesBid() || Question.isWelcome(context))) {
-            Question.ask(
-                    context,
-                    plan.risk(Money::format).orElse("Lots: " + plan.summary() + "."),
-                    "Update " + saleId + "?");
-            if (!plan.covers(plan(unfinishedSale(), list))) {
-                throw new RefusedException(
-                        saleId + " got new bids or changes to its lots meanwhile, so the list was not sent; "
-                                + "run the command again to see what it would change");
-            }
-        } else {
-            plan.risk(Money::format).map(PlainText::line).ifPresent(context.lines()::err);
+        Question.confirm(context, confirmed, plan.entry());
+        if (!confirmed && assessment.isDoubtful() && !plan.covers(plan(unfinishedSale(), list))) {
+            throw new RefusedException(
+                    saleId + " got new bids or changes to its lots meanwhile, so the list was not sent; "
+                            + "run the command again to see what it would change");
         }
         ClientCommand.await(ClerkCommands.require(house, saleId, plan.command()));
         print(plan, true, saleId + " was updated: " + plan.added() + " added, " + plan.changed() + " changed");

@@ -20,6 +20,7 @@ import org.gavel.node.catalogue.merge.SaleOpening;
 import org.gavel.node.catalogue.pictures.PictureFolder;
 import org.gavel.node.cli.command.BidderCommand;
 import org.gavel.node.cli.command.MachineWarning;
+import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.options.DurationConverter;
 import org.gavel.node.cli.options.PremiumConverter;
 import org.gavel.node.cli.output.CliException;
@@ -169,7 +170,8 @@ public final class SellCommand extends BidderCommand {
 
     @Option(
             names = "--yes",
-            description = "with --into, do not ask, even if a lot with a bid becomes a different thing")
+            description =
+                    "do not ask, even if lots lack a start price, the encoding is a guess, or a lot with a bid becomes a different thing")
     boolean yes;
 
     @Spec
@@ -211,7 +213,7 @@ public final class SellCommand extends BidderCommand {
         SaleRequest request = SaleRequest.of(id, shown, terms).listedIn(namedCurrency(list));
         printReport(list);
         list.noteFor(way).ifPresent(context.lines()::err);
-        reading.confirmEncoding(context, list.reading());
+        Question.confirm(context, yes, list.entry());
         try {
             open(house, request, closesAtMs, list, pictures, folder);
         } catch (NoAnswerException e) {
@@ -345,7 +347,7 @@ public final class SellCommand extends BidderCommand {
     }
 
     private void printReport(LotList list) {
-        list.report().forEach(note -> context.lines().err(SystemText.name(file) + ": " + note));
+        list.reportBesideDoubts().forEach(note -> context.lines().err(SystemText.name(file) + ": " + note));
     }
 
     /** Returns the currency that the list and {@code --steps} name, which the manager compares with the sale's. */

@@ -49,6 +49,13 @@ public enum DoubtKind {
     /** The entry cannot be taken back. */
     IRREVERSIBLE,
 
+    // Changes to lots
+
+    /** The lot has a bid or a purchase, and the change may make it a different thing. */
+    OTHER_THING,
+    /** The lot is withdrawn although guests have bid on it or bought it. */
+    WITHDRAWN_WITH_BIDS,
+
     // Files
 
     /** The list is not Unicode, and nobody has named its encoding. */

@@ -17,6 +17,7 @@ import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.money.AmountNotation;
 import org.gavel.protocol.money.Money;
 import org.gavel.protocol.wire.Worded;
 import org.junit.jupiter.api.Test;
@@ -72,14 +73,17 @@ class MergePlanTest {
         MergePlan plan = plan(row("1", after, null), lot("1", before, null, "open", 1));
 
         assertThat(plan.changes().get(0).kind()).isEqualTo(kind);
-        assertThat(plan.risk(Money::format).isPresent()).isEqualTo(kind == Kind.MOVES_BID);
+        assertThat(plan.entry().assess(AmountNotation.TERMINAL).isDoubtful()).isEqualTo(kind == Kind.MOVES_BID);
     }
 
     @Test
     void shouldWarnOfAnotherSellerAndLeaveASoldLotAlone() {
         assertThat(plan(row("1", "Voucher", "Bakery"), lot("1", "Voucher", "Cinema", "open", 1))
-                        .risk(Money::format))
-                .hasValueSatisfying(risk -> assertThat(risk).contains("Bakery"));
+                        .entry()
+                        .assess(AmountNotation.TERMINAL)
+                        .doubts())
+                .singleElement()
+                .satisfies(doubt -> assertThat(doubt.sentence()).contains("Bakery"));
         assertThat(plan(row("1", "Jam", null), lot("1", "Bicycle", null, "sold", 1))
                         .lines())
                 .contains("keep lot 1 Bicycle: it is sold");
@@ -126,6 +130,6 @@ class MergePlanTest {
         MergePlan plan = plan(row, lot("1", "Jam", null, "open", 1));
 
         assertThat(plan.lines()).anyMatch(line -> line.contains("the category becomes 'Food'"));
-        assertThat(plan.risk(Money::format)).isEmpty();
+        assertThat(plan.entry().assess(AmountNotation.TERMINAL).doubts()).isEmpty();
     }
 }

@@ -154,7 +154,7 @@ class ItemCommandsTest {
                 folder.resolve("a.csv"),
                 "Title,Description,Start price,Reserve\nRug,Red,5,\nHat,Old,6,\nMystery box,,,\n");
         assertThat(fail(2, "item import @a.csv")).contains("row 4 (Mystery box)", "--lone-titles");
-        assertThat(String.join("\n", succeed("item import @a.csv --lone-titles lots")))
+        assertThat(String.join("\n", succeed("item import @a.csv --lone-titles lots --yes")))
                 .contains("added 3 items");
     }
 

@@ -114,7 +114,7 @@ class PicturesCommandTest {
         photo(photos.resolve("chair.jpg"), 42);
         sell("--prepare", "--pictures", photos);
 
-        assertThat(run("event", "lot", "sale-1", "--title", "Quilt", "--photo", quilt))
+        assertThat(run("event", "lot", "sale-1", "--title", "Quilt", "--start-price", 5, "--photo", quilt))
                 .isZero();
         assertThat(servedWidth(node, "sale-1", "4")).isEqualTo(41);
         assertThat(run("event", "lot", "sale-1", "--lot", 1, "--photo", folder.resolve("list.csv")))

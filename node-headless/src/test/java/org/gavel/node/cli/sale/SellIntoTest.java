@@ -89,7 +89,7 @@ class SellIntoTest {
     @Test
     void shouldChangeNothingInADryRunOrWhenThePersonDeclines() throws IOException {
         bidForTheBicycle();
-        String list = "title,start price\nCake,5\n";
+        String list = "title,value\nCake,5\n";
         assertThat(sell(list, "--into", "sale-1", "--dry-run", "--json")).isZero();
         assertThat(program.out).singleElement().asString().contains("\"applied\":false", "\"added\":1", "Cake");
 
@@ -101,6 +101,11 @@ class SellIntoTest {
         program.input = "yes\n";
         assertThat(sell(list, "--into", "sale-1")).isZero();
         assertThat(lots()).hasSize(3);
+
+        program.input = "";
+        assertThat(sell("title,start price\nJam,3\n", "--into", "sale-1"))
+                .as("a list without a doubt")
+                .isZero();
     }
 
     @Test

@@ -71,9 +71,9 @@ class TypedLotsTest {
     }
 
     @Test
-    void shouldWarnAScriptThatMakesTheHighBidderTheSeller() {
+    void shouldStopAScriptThatMakesTheHighBidderTheSeller() {
         terminal.run("bid eve-1/002 90 --max --as mika");
-        terminal.run("event lot eve-1 --lot 002 --seller Mika");
+        terminal.run(ExitCode.USAGE, "event lot eve-1 --lot 002 --seller Mika");
         assertThat(terminal.program.err.toString()).contains("high bidder", "#002 undo");
     }
 
@@ -82,7 +82,7 @@ class TypedLotsTest {
         terminal.run("guests 17 Anna Berger");
         terminal.run("clerk eve-1 #002 17 60 --as clara");
         Files.writeString(folder.resolve("more.csv"), "lot,title,start price,seller\n002,Lamp,40,Anna Berger\n");
-        terminal.run("sell @more.csv --into eve-1 --as clara");
+        terminal.run(ExitCode.USAGE, "sell @more.csv --into eve-1 --as clara");
         assertThat(terminal.program.err.toString()).contains("high bidder");
     }
 

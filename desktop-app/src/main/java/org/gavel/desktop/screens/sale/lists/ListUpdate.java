@@ -2,10 +2,12 @@ package org.gavel.desktop.screens.sale.lists;
 
 import java.util.List;
 import java.util.Optional;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.merge.MergePlan;
+import org.gavel.node.client.prompts.Assessment;
 import org.gavel.protocol.auction.SaleWord;
 
 /** Decides whether the plan that a clerk has reviewed may still be sent to a running sale. It uses no controls. */
@@ -52,14 +54,16 @@ final class ListUpdate {
                         .toList();
     }
 
-    /** Returns the warning that the list affects a bid. */
+    /** Returns the doubts about the list, if it has any. */
     Optional<String> risk() {
-        return plan().flatMap(reviewed -> reviewed.risk(sale.money()::format));
+        return plan().map(reviewed -> reviewed.entry().assess(MoneyFormat.notation()))
+                .filter(Assessment::isDoubtful)
+                .map(Assessment::reasons);
     }
 
-    /** @param sameThings whether the clerk has confirmed the warning */
-    boolean maySend(boolean sameThings) {
-        return plan != null && (sameThings || risk().isEmpty());
+    /** @param confirmed whether the clerk has confirmed the doubts */
+    boolean maySend(boolean confirmed) {
+        return plan != null && (confirmed || risk().isEmpty());
     }
 
     /**

@@ -14,6 +14,7 @@ import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
+import org.gavel.node.client.prompts.Assessment;
 import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.Item;
@@ -202,6 +203,11 @@ final class SaleDraft {
         } catch (IllegalArgumentException e) {
             return e.getMessage();
         }
+    }
+
+    /** Returns the doubts about the list. */
+    Assessment assess() {
+        return list == null ? Assessment.CLEAR : list.entry().assess(MoneyFormat.notation());
     }
 
     SaleRequest request() {

@@ -9,9 +9,11 @@ import java.util.regex.Pattern;
 import org.gavel.desktop.feed.Failures;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Dialogs;
 import org.gavel.node.catalogue.merge.SaleOpening;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClerkCommands;
+import org.gavel.node.client.prompts.Assessment;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.ClusterStatus;
@@ -23,6 +25,8 @@ import org.gavel.protocol.client.SaleRequest;
  * later, when everyone is present.
  */
 public final class SaleStart {
+    public static final String DOUBT = "sale-doubt";
+
     private static final String NO_ANSWER =
             "No answer yet. Try again with the same form; that completes this sale and does not create a second one.";
 
@@ -45,7 +49,19 @@ public final class SaleStart {
         unanswered = null;
     }
 
+    /** Creates the sale, once the user has confirmed any doubts about its list. */
     public void start(SaleForm form) {
+        Assessment assessment = form.draft().assess();
+        if (assessment.isDoubtful()) {
+            Dialogs.Question question = new Dialogs.Question(
+                    DOUBT, assessment.question(), assessment.reasons(), assessment.action(), "Go back");
+            Dialogs.confirm(desk, question, () -> create(form));
+        } else {
+            create(form);
+        }
+    }
+
+    private void create(SaleForm form) {
         desk.feeds().withName(() -> {
             ClusterStatus status = desk.view().get().market().status();
             form.draft().beside(status == null ? List.of() : status.auctions());

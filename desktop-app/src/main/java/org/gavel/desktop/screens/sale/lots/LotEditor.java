@@ -28,6 +28,7 @@ import org.gavel.node.catalogue.merge.LotPart;
 import org.gavel.node.catalogue.merge.LotRemoval;
 import org.gavel.node.catalogue.merge.MergePlan;
 import org.gavel.node.client.ClerkCommands;
+import org.gavel.node.client.prompts.Assessment;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.SaleInfo;
@@ -175,13 +176,13 @@ final class LotEditor {
                     }
                     MoneyFormat money = new MoneyFormat(currency);
                     MergePlan plan = edit.plan(sale.withGuestNames(guestNames.get()), money::format);
-                    Optional<String> risk = plan.risk(money::format);
-                    if (risk.isPresent() && (confirmed == null || !confirmed.covers(plan))) {
+                    Assessment assessment = plan.entry().assess(MoneyFormat.notation());
+                    if (assessment.isDoubtful() && (confirmed == null || !confirmed.covers(plan))) {
                         Question question = new Question(
                                 ID + "-risk",
-                                plan.movesBid() ? "Is it still the same thing?" : "Make the high bidder the seller?",
-                                risk.get(),
-                                "Change the lot",
+                                assessment.question(),
+                                assessment.reasons(),
+                                assessment.action(),
                                 "Go back");
                         Dialogs.confirm(desk, question, () -> save(plan, afterwards));
                     } else {
@@ -228,11 +229,12 @@ final class LotEditor {
                 ClerkCommands.read(desk.house(), saleId).thenApply(sale -> LotRemoval.of(sale, number.getText())),
                 "",
                 removal -> {
+                    Assessment assessment = removal.entry().assess(MoneyFormat.notation());
                     String text = "“" + removal.lot().title() + "” "
                             + (removal.deletes()
                                     ? "is deleted from the sale, with its photo."
                                     : "is withdrawn, and More > Restore a withdrawn lot brings it back.")
-                            + removal.risk().map(risk -> " " + risk).orElse("");
+                            + (assessment.isDoubtful() ? " " + assessment.reasons() : "");
                     Question question = new Question(
                             ID + "-removal",
                             "Remove lot " + removal.lot().lot() + "?",
