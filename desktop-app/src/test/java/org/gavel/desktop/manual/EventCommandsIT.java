@@ -64,11 +64,13 @@ class EventCommandsIT {
         run(1, 0, "gavel-node sell docs/examples/lots.csv --way silent --each 1h --prepare --event " + name);
         await(1, "gavel-node web-address --json --event " + name, "127.0.0.1:8080");
         run(1, 0, "gavel-node web-address --save poster.html --event " + name);
-        assertThat(run(1, 4, "gavel-node event create 'fête d’été'")).contains("already has", "Resume");
+        assertThat(run(1, 4, "gavel-node event create 'fête d’été' --currency EUR"))
+                .contains("already has", "Resume");
 
         run(1, 0, "ip addr add 192.168.1.1/24 brd + dev eth0");
         await(1, status, "The printed cards and posters lead to 127.0.0.1:8080");
-        assertThat(run(2, 4, "gavel-node event create 'Fête d’été'")).contains("already running", "Join");
+        assertThat(run(2, 4, "gavel-node event create 'Fête d’été' --currency EUR"))
+                .contains("already running", "Join");
         String join = " | gavel-node event join " + name + " --passphrase-file -";
         assertThat(run(2, 2, "echo amber kite lemon otter wirr" + join)).contains("did you mean 'wire'");
         assertThat(run(2, 4, "echo amber kite lemon otter wire" + join)).contains("not the five words");
@@ -166,12 +168,13 @@ class EventCommandsIT {
                 1,
                 "python3 -c 'import socket, signal; s = socket.socket(type=socket.SOCK_DGRAM); s.bind((\"\", 45454)); signal.pause()'");
         await(1, "ss -lun", ":45454");
-        assertThat(run(1, 2, "gavel-node event create Fair")).contains("Another program is using UDP port 45454");
+        assertThat(run(1, 2, "gavel-node event create Fair --currency EUR"))
+                .contains("Another program is using UDP port 45454");
         assertThat(run(1, 0, "gavel-node event list")).contains("no event yet");
 
         String onSmallDisk =
                 "mkdir small && unshare --mount sh -c 'mount -t tmpfs -o size=1m none small && XDG_STATE_HOME=$PWD/small ";
-        assertThat(run(2, 2, onSmallDisk + "gavel-node event create Fair'"))
+        assertThat(run(2, 2, onSmallDisk + "gavel-node event create Fair --currency EUR'"))
                 .contains("only 1 MB free", "Delete some files");
 
         run(3, 0, "ip addr flush dev eth0");

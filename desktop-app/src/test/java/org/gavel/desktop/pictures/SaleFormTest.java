@@ -10,9 +10,9 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import javafx.scene.text.Text;
+import org.gavel.desktop.screens.ledger.DoubtDialog;
 import org.gavel.desktop.screens.sale.lists.EncodingChoice;
 import org.gavel.desktop.screens.sale.lists.SaleForm;
-import org.gavel.desktop.screens.sale.lists.SaleStart;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
@@ -63,11 +63,11 @@ class SaleFormTest {
 
             studio.press(Ids.Sale.FORM_OPEN);
 
-            studio.awaitText("#" + SaleStart.DOUBT + " .label", "Lot 1 has no start price");
-            studio.awaitText("#" + SaleStart.DOUBT + " .label", "Ayþe");
+            studio.awaitText("#" + DoubtDialog.ID + " .label", "Lot 1 has no start price");
+            studio.awaitText("#" + DoubtDialog.ID + " .label", "Ayþe");
             assertThat(studio.answer(studio.app().house().list()).auctions()).isEmpty();
 
-            studio.press(Ids.yes(SaleStart.DOUBT));
+            studio.press(Ids.yes(DoubtDialog.ID));
             studio.passUntil("the clerk's screen", () -> studio.shows(Ids.Sale.CLERK_LINE));
         }
     }

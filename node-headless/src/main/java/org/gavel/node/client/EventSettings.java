@@ -77,7 +77,7 @@ public record EventSettings(
             throw new IllegalArgumentException("give the event a title of up to " + SurveyCodec.TITLE_CHARS_MAX
                     + " ordinary characters, such as 'Spring auction'");
         }
-        if (!SaleTerms.isCurrency(currency)) {
+        if (currency.isEmpty() && !before.currency.isEmpty() || !SaleTerms.isCurrency(currency)) {
             throw new IllegalArgumentException("the currency must be a sign or a short code, such as € or EUR");
         }
         fields().forEach(EventProfile.NONE::with);

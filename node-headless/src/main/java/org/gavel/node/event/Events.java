@@ -73,12 +73,12 @@ public final class Events {
         }
     }
 
-    /** Returns the currency as it will be shown. It may be empty. */
+    /** Returns the currency as it will be shown. An event always has one. */
     public static String currency(String typed) {
         String currency = typed.strip();
-        if (!SaleTerms.isCurrency(currency)) {
+        if (currency.isEmpty() || !SaleTerms.isCurrency(currency)) {
             throw new EventException(
-                    EventException.Kind.LOCAL, "The currency must be a sign or a short code, such as € or EUR.");
+                    EventException.Kind.LOCAL, "Give the event a currency: a sign or a short code, such as € or EUR.");
         }
         return currency;
     }

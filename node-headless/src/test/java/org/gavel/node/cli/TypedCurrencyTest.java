@@ -82,7 +82,7 @@ class TypedCurrencyTest {
 
         assertThat(desk.run("charge 4 20 euros Donation")).contains("20.00 EUR for Donation");
         assertThat(desk.run("charge 4 5 Pound cake")).contains("5.00 EUR for Pound cake");
-        assertThat(desk.run("charge 4 5 Dollars for Scholars")).contains("5.00 EUR for Dollars for Scholars");
+        assertThat(desk.run("charge 4 5 Top prize")).contains("5.00 EUR for Top prize");
         assertThat(desk.run("checkout 4 --json")).contains("\"owedCents\":10000");
     }
 
@@ -281,5 +281,92 @@ class TypedCurrencyTest {
         assertThat(desk.run(ExitCode.USAGE, "sell @more.csv --into fair-1")).contains("the sale has no currency");
         desk.run("clerk fair-1 currency $");
         desk.run("sell @more.csv --into fair-1");
+    }
+
+    @Test
+    void shouldNotTakeTheCurrencyOfAChargeForItsText() {
+        desk.run("event set --currency EUR");
+        desk.run("guests 4 Deniz");
+
+        assertRefused("charge 4 20 Dollars Raffle", "charge 4 20 Pounds Raffle", "charge 4 2000 jpy Raffle");
+
+        assertThat(desk.run("charge 4 20 Euro Raffle")).contains("20.00 EUR for Raffle");
+        assertThat(desk.program.run("charge", "4", "5", "Dollars for Scholars")).isZero();
+        assertThat(desk.run("checkout 4 --json")).contains("\"owedCents\":2500");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"Currency", "Währung", "Price currency", "Ccy"})
+    void shouldReadAColumnOfCurrencies(String header) throws IOException {
+        String list = "Lot,Title,Start price," + header + "\n1,Canoe,45,USD\n";
+        Files.writeString(folder.resolve("dollars.csv"), list);
+        Files.writeString(folder.resolve("mixed.csv"), list + "2,Stool,12000,JPY\n");
+        desk.run("event set --currency EUR");
+
+        assertRefused("sell @dollars.csv --way live", "item import @dollars.csv");
+        assertThat(desk.run(ExitCode.USAGE, "lots @mixed.csv")).contains("'JPY' is not in USD");
+
+        assertThat(desk.run("sell @dollars.csv --way live --currency USD")).contains("1 lot");
+    }
+
+    @Test
+    void shouldNotTakePesosForTheDollarsOfAnEvent() throws IOException {
+        Files.writeString(folder.resolve("mixed.csv"), "lot,title,start price\n1,Rug,$200\n2,Vase,MXN 5000\n");
+        desk.run("event set --currency $");
+        desk.run("guests 4 Deniz");
+        desk.run("sell @lots.csv --way silent --each 1h --name fair");
+
+        for (String command : List.of(
+                "sell @mixed.csv --way live",
+                "sell @mixed.csv --into fair-1",
+                "bid fair-1/1 MXN 5000 --as ada",
+                "bid fair-1/1 5000 pesos --as ada",
+                "clerk fair-1 #1 4 CAD 50",
+                "charge 4 5000 MXN Raffle")) {
+            assertThat(desk.run(ExitCode.USAGE, command)).as(command).contains("is not in $");
+        }
+
+        assertThat(desk.run("bid fair-1/1 50 USD --as ada")).contains("50.00");
+    }
+
+    @Test
+    void shouldRefuseThreeDigitsAfterACommaEverywhereAtADinarEvent() throws IOException {
+        Files.writeString(folder.resolve("dinars.csv"), "lot,title,start price\n7,Rug,\"45,500\"\n");
+        desk = new Terminal(12, folder);
+        desk.run("event set --currency TND");
+        desk.run("guests 4 Deniz");
+        desk.run("start lamp --house");
+        desk.run("sell @lots.csv --way live --name fair");
+        List.of("4 60", "sold").forEach(line -> desk.run("clerk fair " + line));
+
+        for (String command : List.of(
+                "bid lamp 45,500",
+                "bid fair-2/1 45,500",
+                "charge 4 45,500 Raffle",
+                "correct fair-2/1 --price 45,500 --yes",
+                "checkout 4 --paid cash --amount 45,500 --yes",
+                "start sextant --start-price 45,500",
+                "item add Mug --start-price 45,500",
+                "item edit sextant --reserve 45,500",
+                "event set --goal 45,500",
+                "event lot fair-2 --title Rug --start-price 45,500",
+                "sell @dinars.csv --way live",
+                "sell @dinars.csv --into fair-2",
+                "item import @dinars.csv")) {
+            assertThat(desk.run(ExitCode.USAGE, command)).as(command).contains("'45,500' can mean");
+        }
+
+        assertThat(desk.run("charge 4 45,500 Raffle --currency EUR")).contains("45500.00");
+    }
+
+    @Test
+    void shouldKeepAnEventFromHavingNoCurrency() {
+        assertThat(desk.run(ExitCode.USAGE, "event create Fair --bind loopback"))
+                .contains("--currency");
+        assertThat(desk.run(ExitCode.USAGE, "event create Fair --bind loopback --currency="))
+                .contains("Give the event a currency");
+
+        desk.run("event set --currency EUR");
+        assertThat(desk.run(ExitCode.USAGE, "event set --currency=")).contains("must be a sign or a short code");
     }
 }

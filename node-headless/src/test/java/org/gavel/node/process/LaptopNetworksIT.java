@@ -68,7 +68,7 @@ class LaptopNetworksIT {
     void shouldJoinAnEventOverTheCableAndMoveThereWhenTheCableComesLate() throws Exception {
         lan.machine(2, "10.77.0.2");
         lan.wifi(2);
-        String passphrase = JsonParser.parseString(succeed(1, "event create Fair --json"))
+        String passphrase = JsonParser.parseString(succeed(1, "event create Fair --currency EUR --json"))
                 .getAsJsonObject()
                 .get("passphrase")
                 .getAsString();
@@ -145,7 +145,7 @@ class LaptopNetworksIT {
     void shouldTellAnOrganiserThatNothingCanBeSent() throws Exception {
         lan.rules(1, NOTHING_LEAVES);
 
-        VirtualLan.Running create = lan.start(1, List.of(), "event create Fair");
+        VirtualLan.Running create = lan.start(1, List.of(), "event create Fair --currency EUR");
 
         lan.awaitAnswer(1, "event status Fair --json", out -> out.contains("This computer cannot send to the network"));
         lan.awaitOutput(create, "This computer cannot send to the network");

@@ -6,6 +6,7 @@ import org.gavel.desktop.model.preferences.PreferencesModel;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.node.client.Passphrases;
 import org.gavel.protocol.auction.SaleTerms;
+import org.gavel.protocol.money.Currencies;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.text.Names;
 
@@ -13,12 +14,16 @@ import org.gavel.protocol.text.Names;
 final class HostingInput {
     private HostingInput() {}
 
-    /** Returns the sign of the region's currency, or an empty string if the region is unknown. */
+    /** Returns the sign of the region's currency, its code if the sign usually means another, or an empty string. */
     static String usualCurrency(Locale locale) {
         try {
             Currency currency = Currency.getInstance(locale);
-            String sign = currency == null ? "" : currency.getSymbol(locale);
-            return SaleTerms.isCurrency(sign) ? sign : currency.getCurrencyCode();
+            if (currency == null) {
+                return "";
+            }
+            String sign = currency.getSymbol(locale);
+            String code = currency.getCurrencyCode();
+            return SaleTerms.isCurrency(sign) && Currencies.isSpelling(code, sign) ? sign : code;
         } catch (IllegalArgumentException e) {
             return "";
         }

@@ -248,7 +248,7 @@ class SaleOnBoardTest extends AuctionsWindow {
         open(false);
         robot.clickOn("#" + Ids.Sale.EMPTY_NEW);
         SaleForm form = window.find(Ids.Sale.FORM, SaleForm.class);
-        TestWindow.run(() -> form.read(write(folder.resolve("Evening.csv"), "lot,title\n1,Lamp\n")));
+        TestWindow.run(() -> form.read(write(folder.resolve("Evening.csv"), "lot,title,start price\n1,Lamp,0\n")));
         enterTitle("Evening");
         Button open = window.find(Ids.Sale.FORM_OPEN, Button.class);
         TestWindow.await("it can be opened", () -> !open.isDisabled());
@@ -268,7 +268,7 @@ class SaleOnBoardTest extends AuctionsWindow {
         open(false);
         robot.clickOn("#" + Ids.Sale.EMPTY_NEW);
         SaleForm form = window.find(Ids.Sale.FORM, SaleForm.class);
-        TestWindow.run(() -> form.read(write(folder.resolve("Evening.csv"), "lot,title\n1,Lamp\n")));
+        TestWindow.run(() -> form.read(write(folder.resolve("Evening.csv"), "lot,title,start price\n1,Lamp,0\n")));
         enterTitle("Evening");
         Button open = window.find(Ids.Sale.FORM_OPEN, Button.class);
         Label message = window.find(Ids.Sale.FORM_MESSAGE, Label.class);
@@ -296,7 +296,7 @@ class SaleOnBoardTest extends AuctionsWindow {
         open(false);
         robot.clickOn("#" + Ids.Sale.EMPTY_NEW);
         SaleForm form = window.find(Ids.Sale.FORM, SaleForm.class);
-        TestWindow.run(() -> form.read(write(folder.resolve("Evening.csv"), "lot,title\n1,Lamp\n")));
+        TestWindow.run(() -> form.read(write(folder.resolve("Evening.csv"), "lot,title,start price\n1,Lamp,0\n")));
         enterTitle("Evening");
         TestWindow.await("it can be opened", () -> !window.find(Ids.Sale.FORM_OPEN, Button.class)
                 .isDisabled());
@@ -314,7 +314,8 @@ class SaleOnBoardTest extends AuctionsWindow {
     void shouldAddAndCorrectLotsAfterAConfirmation(@TempDir Path folder) {
         openOn(SampleSale.waiting("live", 3, SampleSale.ME).open(1).info());
         TestWindow.run(() -> window.find(Ids.Sale.PAGE, SalePage.class)
-                .updateLots(write(folder.resolve("list.csv"), "lot,title\n2,Vase with a crack\n3a,Late lot\n")));
+                .updateLots(write(
+                        folder.resolve("list.csv"), "lot,title,start price\n2,Vase with a crack,0\n3a,Late lot,0\n")));
         TestWindow.await("what it would change", () -> window.find(Ids.Sale.FORM_UNDERSTOOD, Label.class)
                 .getText()
                 .startsWith("1 to add, 1 to change"));

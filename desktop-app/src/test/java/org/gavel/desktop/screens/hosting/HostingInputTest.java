@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("ci")
 class HostingInputTest {
     @ParameterizedTest
-    @CsvSource({"de-DE, €", "en-GB, £", "en-US, $", "de-CH, CHF", "en, ''", "en-AQ, ''"})
+    @CsvSource({"de-DE, €", "en-GB, £", "en-US, $", "de-CH, CHF", "es-MX, MXN", "en-CA, CAD", "en, ''", "en-AQ, ''"})
     void shouldSuggestTheCurrencyOfTheRegion(String locale, String sign) {
         assertThat(HostingInput.usualCurrency(Locale.forLanguageTag(locale))).isEqualTo(sign);
     }

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.table.Row;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.money.Currencies;
 
 /**
  * Gives the columns of a table their meanings. The user's choices come first. Every other pair of column and meaning
@@ -65,6 +66,10 @@ final class Columns {
     private static final Pattern LIKE_CATEGORY = Pattern.compile(
             "rubriek(?:en)?|rubriken|rubriques?|rubros?|(?:waren|produkt|artikel)gruppe"
                     + "|(?:product|artikel)groep|(?:kavel|produkt|urun|lot|eser)?[ck]ategori(?:e|een|si|ler|adi)|categori[ae]d(?:u|el)lot(?:e|to)?");
+
+    /** Matches the joined words of a header that may name the currency of the prices, or else a coin or a motto. */
+    private static final Pattern CURRENCY = Pattern.compile(
+            ".*(?:currency|wahrung|waehrung|devise|monnaie|moneda|moeda|divisa|valuta|munt|parabirimi|doviz).*");
 
     private record Column(int index, String header, Vocabulary.Match match, Content content) {
         int score(Meaning meaning) {
@@ -132,6 +137,7 @@ final class Columns {
                 .toList();
         choices.forEach(this::choose);
         if (questions.isEmpty()) {
+            settleCurrency();
             assignByScore();
             if (kind == ListKind.LOTS) {
                 completeLots();
@@ -182,6 +188,23 @@ final class Columns {
             further.remove(found.get(0));
             if (meaning != Meaning.IGNORE) {
                 assigned.put(meaning, found.get(0));
+            }
+        }
+    }
+
+    /** A column gives the currency if its header and a cell say so, or if an unknown one holds nothing else. */
+    private void settleCurrency() {
+        for (Column column : kind == ListKind.LOTS ? free() : List.<Column>of()) {
+            List<String> cells = rows.stream()
+                    .map(row -> row.cell(column.index()).text())
+                    .filter(text -> !text.isEmpty())
+                    .toList();
+            if (TableHeader.isSame(column.header(), Meaning.CURRENCY.words())
+                    || column.says(CURRENCY) && cells.stream().anyMatch(Currencies::isRecognised)
+                    || !column.match().known()
+                            && !cells.isEmpty()
+                            && cells.stream().allMatch(Currencies::isUnmistakable)) {
+                assigned.putIfAbsent(Meaning.CURRENCY, column);
             }
         }
     }

@@ -26,6 +26,13 @@ public record Decoding(Charset encoding, Optional<String> note, boolean guessed)
         return new ListText(note.filter(any -> guessed));
     }
 
+    /** Returns a report without the note that {@link #entry} states as a doubt. */
+    public List<String> besideDoubt(List<String> report) {
+        return report.stream()
+                .filter(line -> !entry().guess().equals(Optional.of(line)))
+                .toList();
+    }
+
     static Decoding of(String text, Charset encoding, boolean guessed, Advice advice) {
         if (SavedText.isUnicode(encoding)) {
             return new Decoding(encoding, Optional.empty(), guessed);

@@ -2,19 +2,19 @@ package org.gavel.node.catalogue.lots;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.gavel.node.catalogue.lots.table.Row;
+import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.money.Currencies;
 
-/** Finds the one currency that the headers and the cells of a list's amounts name. */
+/** Finds the one currency that a list names in its amounts, in their headers or in a column of its own. */
 final class ListCurrency {
     /** Matches a symbol with any country before it, or a word, which may be a part of one such as 'PriceUSD'. */
     private static final Pattern HEADER_WORD =
             Pattern.compile("(?<!\\p{L})\\p{Lu}{1,3}\\p{Sc}|\\p{Sc}|\\p{Lu}+(?!\\p{Ll})|\\p{Lu}?[\\p{L}&&\\P{Lu}]+");
 
-    /** These are signs of currencies, but in a header they are words, as in "Koop nu". */
+    /** These are signs of currencies, but in a header they are words even in capitals, as in "KOOP NU". */
     private static final Pattern ORDINARY_WORD = Pattern.compile("(?i)nu|da|um|den|din|ar");
 
     private final Columns columns;
@@ -40,9 +40,7 @@ final class ListCurrency {
                 HEADER_WORD.matcher(header).results().map(MatchResult::group).toList()) {
             boolean bracketed = header.contains("(" + word + ")") || header.contains("[" + word + "]");
             if (bracketed && Currencies.isRecognised(word)
-                    || !ORDINARY_WORD.matcher(word).matches()
-                            && (Currencies.isUnmistakable(word)
-                                    || Currencies.isUnmistakable(word.toLowerCase(Locale.ROOT)))
+                    || !ORDINARY_WORD.matcher(word).matches() && Currencies.isUnmistakable(word)
                     || word.matches(".+\\p{Sc}")) {
                 named.add(word);
             }
@@ -56,8 +54,24 @@ final class ListCurrency {
         add(row, meaning, text, namedIn(text));
     }
 
+    /** Takes note of what a lot has in the column of currencies. */
+    void addStated(Row row) {
+        Row.Cell cell = columns.in(row, Meaning.CURRENCY);
+        if (Prices.isEmpty(cell) && !Currencies.isRecognised(cell.text())) {
+            return;
+        }
+        if (SaleTerms.isCurrency(cell.text())) {
+            add(row, Meaning.CURRENCY, cell.text(), cell.text());
+        } else {
+            findings.mistake(
+                    row,
+                    Meaning.CURRENCY,
+                    "'" + cell.text() + "' is not a currency; write a sign or a code, such as EUR");
+        }
+    }
+
     private void add(Row row, Meaning meaning, String text, String named) {
-        if (currency.isEmpty() || named.isEmpty() || Currencies.isSpelling(named, currency)) {
+        if (currency.isEmpty() || named.isEmpty() || Currencies.mayBeSame(named, currency)) {
             currency = Currencies.common(List.of(currency, named));
         } else {
             findings.mistake(
@@ -70,6 +84,9 @@ final class ListCurrency {
     /** Returns whether the headers or these amounts name a currency in which 12,500 may be twelve and a half. */
     boolean mayHaveThousandths(List<String> amounts) {
         return Currencies.mayHaveThousandths(currency)
+                || findings.rows().stream()
+                        .anyMatch(row -> Currencies.mayHaveThousandths(
+                                columns.in(row, Meaning.CURRENCY).text()))
                 || amounts.stream()
                         .distinct()
                         .map(ListCurrency::namedIn)

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.gavel.node.client.prompts.LotsEntry;
 import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.money.Currencies;
 
 /**
  * A parsed list of lots.
@@ -16,9 +17,15 @@ import org.gavel.protocol.auction.SaleWay;
  * @param reading which sheet was read and which column became what
  * @param currency the currency that the headers and cells of the amounts name, or an empty string
  * @param unreadRows for each meaning, the rows whose cells were left out with a note
+ * @param assumedThousands an amount such as 45,500, if nothing in the list shows that its comma separates thousands
  */
 public record LotList(
-        List<Lot> lots, List<String> notes, Reading reading, String currency, Map<Meaning, Set<Integer>> unreadRows) {
+        List<Lot> lots,
+        List<String> notes,
+        Reading reading,
+        String currency,
+        Map<Meaning, Set<Integer>> unreadRows,
+        Optional<String> assumedThousands) {
     /** A long evening sale has about 800 lots. */
     public static final int LOTS_MAX = 1_000;
 
@@ -45,6 +52,14 @@ public record LotList(
         return has(meaning) && !unreadRows.getOrDefault(meaning, Set.of()).contains(lot.row());
     }
 
+    /** Returns why the list cannot be read in this currency, in which 45,500 may be forty-five and a half. */
+    public Optional<String> ambiguityIn(String expected) {
+        return assumedThousands
+                .filter(amount -> Currencies.mayHaveThousandths(expected))
+                .map(amount -> "in " + expected + ", the comma in '" + amount + "' can mean thousands or decimals;"
+                        + " write the list's amounts without a separator of thousands, and with at most two decimals");
+    }
+
     /** Returns a note if a sale of this kind would not offer the list's buy-now prices. */
     public Optional<String> noteFor(SaleWay way) {
         long priced = lots.stream().filter(lot -> lot.buyNowCents() != null).count();
@@ -68,10 +83,7 @@ public record LotList(
 
     /** Returns the report without the note that {@link #entry} states as a doubt. */
     public List<String> reportBesideDoubts() {
-        Optional<String> guess = reading.decoding().entry().guess();
-        return report().stream()
-                .filter(line -> !guess.equals(Optional.of(line)))
-                .toList();
+        return reading.decoding().besideDoubt(report());
     }
 
     /** Returns the lines that say how the list was read, followed by the notes. */

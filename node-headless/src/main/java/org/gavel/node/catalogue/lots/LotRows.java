@@ -100,7 +100,13 @@ final class LotRows {
         if (lots.isEmpty()) {
             throw new LotsFileException(name + " has no lots below its header row", reading);
         }
-        return new LotList(lots, notes(), reading, currency.name(), unreadRows);
+        return new LotList(
+                lots,
+                notes(),
+                reading,
+                currency.name(),
+                unreadRows,
+                prices.assumed().or(values::assumed));
     }
 
     private ListQuestion questionOn(List<Row> doubtful) {
@@ -116,6 +122,7 @@ final class LotRows {
     }
 
     private Lot lot(Row row) {
+        currency.addStated(row);
         LotTexts texts = LotTexts.from(field -> text(row, field)).withoutEmpty();
         Long increment = cents(row, Meaning.STEP);
         String number = number(row);

@@ -19,6 +19,7 @@ public enum Meaning {
     FIXED_PRICE,
     VALUE,
     CATEGORY,
+    CURRENCY,
     PADDLE,
     NAME,
     FIRST_NAME,
@@ -43,6 +44,7 @@ public enum Meaning {
             SELLER,
             CATEGORY,
             PHOTO,
+            CURRENCY,
             IGNORE);
 
     /** The meanings that a column can have in a guest list. */

@@ -84,6 +84,11 @@ public final class Prices {
         }
     }
 
+    /** Returns an amount that was read as thousands only because the list is separated by commas. */
+    Optional<String> assumed() {
+        return Optional.ofNullable(assumed);
+    }
+
     /** Returns a note if the decimal mark is an assumption, or an amount may have lost digits. */
     Optional<String> note() {
         return Stream.concat(

@@ -43,9 +43,11 @@ public record MergePlan(List<LotChange> changes, String currency, LotsEntry entr
      *     fit the parts of its lot that stay
      */
     public static MergePlan of(SaleInfo sale, LotList list, LongFunction<String> money) {
-        Currencies.listObjection(list.currency(), sale.currency()).ifPresent(objection -> {
-            throw new IllegalArgumentException(objection);
-        });
+        Currencies.listObjection(list.currency(), sale.currency())
+                .or(() -> list.ambiguityIn(sale.currency()))
+                .ifPresent(objection -> {
+                    throw new IllegalArgumentException(objection);
+                });
         List<SaleLot> rows = list.lots().stream().map(Lot::toSell).toList();
         List<SaleLot> numbered = list.hasLotNumbers()
                 ? respelt(rows, sale)

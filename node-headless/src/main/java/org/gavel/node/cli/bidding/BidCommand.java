@@ -1,5 +1,6 @@
 package org.gavel.node.cli.bidding;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,7 @@ import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Purchases;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.Quote;
@@ -139,6 +141,20 @@ public final class BidCommand extends BidderCommand {
         context.lines().err(result.reason() == null ? "the bid was rejected" : result.reason());
         await(LateReport.send(house, id, options.as(), SaleWord.bid(kind, lot, cents, 0), result));
         return ExitCode.REFUSED;
+    }
+
+    @Override
+    protected List<String> currenciesOfAmounts(AuctionHouse house) {
+        int slash = auction.indexOf('/');
+        if (slash >= 0) {
+            return List.of(await(house.sale(auction.substring(0, slash))).currency());
+        }
+        return List.of(await(house.status()).auctions().stream()
+                .filter(one -> one.auctionId().equals(auction))
+                .map(AuctionInfo::currency)
+                .filter(currency -> currency != null && !currency.isEmpty())
+                .findFirst()
+                .orElseGet(() -> clusterCurrency(house)));
     }
 
     /** The bid has been answered, so a sale that cannot be read in time is no reason to fail. */

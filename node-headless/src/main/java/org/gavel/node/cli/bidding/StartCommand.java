@@ -1,5 +1,6 @@
 package org.gavel.node.cli.bidding;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.gavel.node.cli.command.BidderCommand;
@@ -56,6 +57,11 @@ public final class StartCommand extends BidderCommand {
             MachineWarning.print(house, context.lines());
         }
         return ExitCode.DONE;
+    }
+
+    @Override
+    protected List<String> currenciesOfAmounts(AuctionHouse house) {
+        return List.of(currencyOfItem(house, item));
     }
 
     private void sayThatItWaits() {

@@ -2,9 +2,11 @@ package org.gavel.node.cli.command;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.gavel.node.cli.options.AmountConverter;
 import org.gavel.node.cli.options.ClientOptions;
 import org.gavel.node.cli.output.CliException;
@@ -12,10 +14,12 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.Passphrases;
 import org.gavel.node.client.Waiting;
+import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.text.PlainText;
+import org.gavel.protocol.web.EventField;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
@@ -76,15 +80,36 @@ public abstract class ClientCommand implements Callable<Integer> {
     private int runAsMeant(AuctionHouse house) {
         Optional<IdResolver> id = IdResolver.in(spec);
         try {
-            return run(house);
+            return runWithClearAmounts(house);
         } catch (RefusedException refusal) {
             try {
                 id.orElseThrow(() -> refusal).correct(house, refusal);
             } catch (RefusedException unresolved) {
                 throw refusal.code() == RefusalCode.NO_SUCH_AUCTION ? completeness.notFound(unresolved) : unresolved;
             }
-            return run(house);
+            return runWithClearAmounts(house);
         }
+    }
+
+    private int runWithClearAmounts(AuctionHouse house) {
+        AmountConverter.requireClear(spec, () -> currenciesOfAmounts(house));
+        return run(house);
+    }
+
+    /** Returns the currencies in which the command's amounts may count. A command that knows better overrides this. */
+    protected List<String> currenciesOfAmounts(AuctionHouse house) {
+        return Stream.concat(Stream.of(clusterCurrency(house)), await(house.ledger()).currencies().stream()).toList();
+    }
+
+    /** Returns the cluster's currency, or an empty string. */
+    protected static String clusterCurrency(AuctionHouse house) {
+        return await(house.currentWebDirectory()).event().get(EventField.CURRENCY);
+    }
+
+    /** Returns the currency of an item's prices: its own, or else the cluster's. */
+    protected static String currencyOfItem(AuctionHouse house, String id) {
+        return await(house.list()).items().stream().filter(item -> item.id().equals(id) && item.currency() != null).map(ItemInfo::currency).findFirst()
+                .orElseGet(() -> clusterCurrency(house));
     }
 
     /** @return the exit code */

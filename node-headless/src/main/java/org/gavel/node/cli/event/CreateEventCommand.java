@@ -23,7 +23,7 @@ final class CreateEventCommand extends EventCommand {
     @Option(
             names = "--currency",
             paramLabel = "SIGN",
-            defaultValue = "",
+            required = true,
             description = "the currency of its sales, such as EUR")
     String currency;
 

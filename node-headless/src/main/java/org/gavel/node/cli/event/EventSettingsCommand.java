@@ -1,5 +1,6 @@
 package org.gavel.node.cli.event;
 
+import java.util.List;
 import java.util.Objects;
 import org.gavel.node.cli.command.BidderCommand;
 import org.gavel.node.cli.options.AmountConverter;
@@ -21,7 +22,8 @@ import picocli.CommandLine.Option;
 /** Shows or changes what applies to a whole event. It also works in a cluster that is not a hosted event. */
 @Command(
         name = "set",
-        description = "Changes an event's settings, and shows them. An empty text removes any but the title.",
+        description =
+                "Changes an event's settings, and shows them. An empty text removes any but the title and the currency.",
         footer = {"", "Example:", "  gavel-node event set --event \"Spring auction\" --goal 5000 --contact either"})
 final class EventSettingsCommand extends BidderCommand {
     @Option(names = "--title", paramLabel = "TEXT", description = "the title that guests see")
@@ -103,6 +105,11 @@ final class EventSettingsCommand extends BidderCommand {
         await(wanted.save(house, before));
         show(wanted);
         return ExitCode.DONE;
+    }
+
+    @Override
+    protected List<String> currenciesOfAmounts(AuctionHouse house) {
+        return List.of(currency == null ? clusterCurrency(house) : currency);
     }
 
     private void show(EventSettings event) {

@@ -32,7 +32,7 @@ final class ListEventsCommand extends EventCommand {
         }
         List<EventFolder> notJoined = events.saved().ofOtherComputers();
         if (all.isEmpty() && notJoined.isEmpty()) {
-            context.lines().err("this computer has no event yet; 'event create TITLE' creates one");
+            context.lines().err("this computer has no event yet; 'event create TITLE --currency SIGN' creates one");
         } else if (!all.isEmpty() && !json) {
             TerminalColumns.aligned(rows).forEach(context.lines()::out);
         }

@@ -62,6 +62,11 @@ final class AddItemCommand extends BidderCommand {
         return ExitCode.DONE;
     }
 
+    @Override
+    protected List<String> currenciesOfAmounts(AuctionHouse house) {
+        return List.of(clusterCurrency(house));
+    }
+
     private NewItem item() {
         if (values.startPriceCents == null) {
             throw CliException.usage("the start price is missing; add --start-price AMOUNT");

@@ -1,5 +1,6 @@
 package org.gavel.node.cli.item;
 
+import java.util.List;
 import org.gavel.node.cli.command.BidderCommand;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
@@ -49,6 +50,11 @@ final class EditItemCommand extends BidderCommand {
         await(house.editItem(item, edit()));
         out(Json.object("edited", item), "changed " + item);
         return ExitCode.DONE;
+    }
+
+    @Override
+    protected List<String> currenciesOfAmounts(AuctionHouse house) {
+        return List.of(currencyOfItem(house, item));
     }
 
     private ItemEdit edit() {

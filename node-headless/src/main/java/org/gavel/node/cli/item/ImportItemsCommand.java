@@ -51,7 +51,7 @@ final class ImportItemsCommand extends BidderCommand {
 
     @Override
     public int run(AuctionHouse house) {
-        Source source = read();
+        Source source = read(house);
         ImportResult result = await(house.importItems(source.items()));
         out(result, "added " + summary(result.added()));
         if (!json() && !result.existing().isEmpty()) {
@@ -62,12 +62,13 @@ final class ImportItemsCommand extends BidderCommand {
         return ExitCode.DONE;
     }
 
-    private Source read() {
+    private Source read(AuctionHouse house) {
         try {
             if (!ItemsFile.hasListExtension(file)) {
                 return new Source(ItemsFile.readJson(file, "check the path").items(), "give them other IDs");
             }
             LotList list = reading.readUnchecked(file);
+            ListOptions.requireClear(list, () -> clusterCurrency(house));
             list.reportBesideDoubts().forEach(context.lines()::err);
             List<Item> items = ListedItems.toImport(list, file).items();
             Question.confirm(context, yes, list.entry());

@@ -35,6 +35,11 @@ public final class ChargeCommand extends EntryCommand {
     String currency;
 
     @Override
+    protected List<String> currenciesOfAmounts(AuctionHouse house) {
+        return currency == null ? super.currenciesOfAmounts(house) : List.of(currency);
+    }
+
+    @Override
     public int run(AuctionHouse house) {
         Ledger ledger = await(house.ledger());
         TypedAmount amount = new TypedAmount(amountCents, typedCurrency());

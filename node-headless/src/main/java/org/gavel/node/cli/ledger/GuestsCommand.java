@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.gavel.node.catalogue.lots.Decoding;
 import org.gavel.node.catalogue.lots.GuestList;
 import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.output.CliException;
@@ -294,10 +295,9 @@ public final class GuestsCommand extends EntryCommand {
     }
 
     private void importList(AuctionHouse house, GuestList listed) {
-        listed.report().forEach(this::notice);
-        if (!yes) {
-            list.confirmEncoding(context, listed.reading());
-        }
+        Decoding decoding = listed.reading().decoding();
+        decoding.besideDoubt(listed.report()).forEach(this::notice);
+        Question.confirm(context, yes, decoding.entry());
         GuestList guests = withPaddles(house, listed);
         guests.unnumberedNote().ifPresent(note -> notice(note + "; --number-guests gives them paddles"));
         Ledger before = await(house.ledger());

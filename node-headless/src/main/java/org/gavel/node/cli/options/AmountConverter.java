@@ -3,8 +3,10 @@ package org.gavel.node.cli.options;
 import java.util.List;
 import java.util.Map;
 import java.util.Stack;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.gavel.node.cli.output.CliException;
+import org.gavel.node.cli.output.ExitCode;
 import org.gavel.protocol.money.Currencies;
 import org.gavel.protocol.money.Money;
 import org.gavel.protocol.money.TypedAmount;
@@ -34,20 +36,39 @@ public final class AmountConverter extends SpacedValue {
     public static final class BeforeText implements IParameterPreprocessor {
         @Override
         public boolean preprocess(Stack<String> words, CommandSpec command, ArgSpec amount, Map<String, Object> info) {
-            if (words.size() > 1 && Currencies.isUnmistakable(words.get(words.size() - 2))) {
+            if (words.size() > 1 && Currencies.isLikely(words.get(words.size() - 2))) {
                 words.push(words.pop() + " " + words.pop());
             }
             return false; // picocli continues with the modified arguments
         }
     }
 
+    private static Stream<String> amountsIn(CommandSpec command) {
+        return command.args().stream()
+                .filter(argument -> Stream.of(argument.converters()).anyMatch(AmountConverter.class::isInstance))
+                .flatMap(argument -> argument.originalStringValues().stream());
+    }
+
+    /**
+     * Reads the command's amounts again, as the clerk's line would, where their currency decides what they mean.
+     *
+     * @param currencies gives the currencies in which they may count, and is called only for an amount such as 45,500
+     */
+    public static void requireClear(CommandSpec command, Supplier<List<String>> currencies) {
+        try {
+            amountsIn(command)
+                    .filter(amount -> TypedAmount.needsCurrency(amount)
+                            && TypedAmount.parse(amount).currency().isEmpty())
+                    .forEach(amount -> currencies.get().forEach(currency -> Money.parse(amount, currency)));
+        } catch (IllegalArgumentException e) {
+            throw new CliException(ExitCode.USAGE, e.getMessage(), e);
+        }
+    }
+
     /** Returns the currency that stood beside the command's amounts, or an empty string. */
     public static String currencyIn(CommandSpec command) {
         try {
-            return Currencies.common(command.args().stream()
-                    .filter(argument -> Stream.of(argument.converters()).anyMatch(AmountConverter.class::isInstance))
-                    .flatMap(argument -> argument.originalStringValues().stream())
-                    .map(amount -> TypedAmount.parse(amount).currency())
+            return Currencies.common(amountsIn(command).map(amount -> TypedAmount.parse(amount).currency())
                     .toList());
         } catch (IllegalArgumentException e) {
             throw CliException.usage(e.getMessage());

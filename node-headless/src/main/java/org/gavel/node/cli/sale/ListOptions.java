@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.gavel.node.catalogue.lots.GuestList;
 import org.gavel.node.catalogue.lots.LoneTitles;
@@ -15,10 +16,7 @@ import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.lots.LotsFile;
 import org.gavel.node.catalogue.lots.LotsFileException;
 import org.gavel.node.catalogue.lots.Meaning;
-import org.gavel.node.catalogue.lots.Reading;
 import org.gavel.node.catalogue.lots.SaleCheck;
-import org.gavel.node.cli.command.CommandContext;
-import org.gavel.node.cli.command.Question;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.text.SystemText;
@@ -88,19 +86,19 @@ public final class ListOptions {
         }
     }
 
+    /** Refuses a list whose amounts are ambiguous in its currency, which is asked for only if it matters. */
+    public static void requireClear(LotList list, Supplier<String> currency) {
+        list.assumedThousands().flatMap(any -> list.ambiguityIn(currency.get())).ifPresent(ambiguity -> {
+            throw CliException.usage(ambiguity);
+        });
+    }
+
     /** Reads a guest list. */
     public GuestList readGuests(Path file) {
         try {
             return LotsFile.readGuests(file, hints(Meaning.OF_GUESTS));
         } catch (LotsFileException e) {
             throw refusal(e);
-        }
-    }
-
-    /** Lets a person at a terminal stop the command if the words that the list's report has shown are garbled. */
-    public void confirmEncoding(CommandContext context, Reading reading) {
-        if (encoding == null && reading.decoding().note().isPresent() && Question.isWelcome(context)) {
-            Question.ask(context, "The list's encoding is a guess.", "Are the words above spelt correctly?");
         }
     }
 

@@ -210,6 +210,7 @@ public final class SellCommand extends BidderCommand {
         Item.ofSale(id, shown, terms).complaint().ifPresent(complaint -> {
             throw CliException.usage(complaint);
         });
+        ListOptions.requireClear(list, () -> currency.isBlank() ? clusterCurrency(house) : currency);
         SaleRequest request = SaleRequest.of(id, shown, terms).listedIn(namedCurrency(list));
         printReport(list);
         list.noteFor(way).ifPresent(context.lines()::err);

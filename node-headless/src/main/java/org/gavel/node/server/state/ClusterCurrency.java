@@ -37,7 +37,7 @@ public record ClusterCurrency(RingState ring) {
     }
 
     private String askedOrStated(String asked) {
-        return asked.isEmpty() || Currencies.isUsualSpelling(asked, stated()) ? stated() : asked;
+        return asked.isEmpty() || Currencies.isSpelling(asked, stated()) ? stated() : asked;
     }
 
     /**
@@ -75,7 +75,7 @@ public record ClusterCurrency(RingState ring) {
         if (sale != null) {
             String asked = sale.sale().currency().strip();
             refuseIf(Currencies.listObjection(start.currency(), askedOrStated(asked)));
-            String currency = choose(asked, start.currency());
+            String currency = requiredInEvent(choose(asked, start.currency()));
             return start.in("", Item.ofSale(sale.id(), sale.title(), sale.sale().withCurrency(currency)));
         }
         String own = currencyOfItem(start.itemId());
@@ -85,8 +85,19 @@ public record ClusterCurrency(RingState ring) {
                     PlainText.line("the prices of " + start.itemId() + " are in " + own + ", but this cluster sells in "
                             + stated() + "; give it a start price in " + stated() + " with 'item edit'"));
         }
-        String currency = choose(own, start.currency());
+        String currency = requiredInEvent(choose(own, start.currency()));
         return start.in(stated().isEmpty() ? currency : "", null);
+    }
+
+    /** An event from before 0.11 may have no currency, in which case 60 JPY would outbid $50. */
+    private String requiredInEvent(String currency) {
+        if (currency.isEmpty() && ring.event().profile().isEvent()) {
+            throw new RefusedException(
+                    RefusalCode.WRONG_CURRENCY,
+                    "this event has no currency; give it one in its settings or with 'event set --currency', or name"
+                            + " the currency of these prices");
+        }
+        return currency;
     }
 
     private String currencyOfItem(String itemId) {

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.gavel.node.catalogue.ItemsFile;
+import org.gavel.node.catalogue.ListedItems;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.LotTexts;
 import org.junit.jupiter.api.Test;
@@ -104,9 +105,10 @@ class BuyNowColumnTest {
 
     @Test
     void shouldGiveItemsTheirBuyNowPrices() throws Exception {
+        Path list = file("list.csv", "Item,Buy now~Kite,30~Pin,0.10");
         String item = "[{\"id\":\"kite\",\"title\":\"Kite\",\"startPriceCents\":800,\"incrementCents\":100,";
 
-        assertThat(ItemsFile.read(file("list.csv", "Item,Buy now~Kite,30~Pin,0.10"), note -> {})
+        assertThat(ListedItems.toImport(LotsFile.read(list, LotsFile.Hints.NONE), list)
                         .items())
                 .extracting(Item::buyNowCents)
                 .containsExactly(3_000L, 10L);

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.gavel.node.catalogue.ItemsFile;
@@ -99,11 +98,11 @@ class ListEncodingsTest {
     @Test
     void shouldShowTheWordsWithAccentsToACommandAndToANode() throws Exception {
         Path file = saved("Käse für zwei;5", "windows-1252");
-        List<String> notes = new ArrayList<>();
-        ItemsFile.read(file, notes::add);
 
         assertThat(messages(file)).contains("read as windows-1252: Käse, für;");
-        assertThat(notes).singleElement().asString().contains("Käse, für").doesNotContain("--encoding");
+        assertThatThrownBy(() -> ItemsFile.read(file, note -> {}))
+                .hasMessageContaining("Käse, für")
+                .hasMessageNotContaining("--encoding");
     }
 
     @Test

@@ -56,7 +56,7 @@ class ListLanguagesTest {
             assertThat(LotsFile.read(list, LotsFile.Hints.NONE).reading().columns())
                     .as(written)
                     .extracting(Reading.Column::meaning)
-                    .isEqualTo(Meaning.OF_LOTS.subList(0, Meaning.OF_LOTS.indexOf(Meaning.IGNORE)));
+                    .isEqualTo(Meaning.OF_LOTS.subList(0, Meaning.OF_LOTS.indexOf(Meaning.CURRENCY)));
         }
     }
 

@@ -6,6 +6,7 @@ import static org.gavel.protocol.client.SaleInfoBuilder.aSale;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
 import org.gavel.node.catalogue.lots.Reading;
@@ -54,7 +55,10 @@ class MergePlanTest {
                 .seq(1)
                 .lots(List.of(lots))
                 .build();
-        return MergePlan.of(sale, new LotList(List.of(row), List.of(), Reading.NONE, "", Map.of()), Money::format);
+        return MergePlan.of(
+                sale,
+                new LotList(List.of(row), List.of(), Reading.NONE, "", Map.of(), Optional.empty()),
+                Money::format);
     }
 
     @ParameterizedTest

@@ -80,6 +80,7 @@ class FullClusterTest {
         desk.run(advice.get(0).replaceAll("(\\w+\\.\\w+)", "@$1"));
         assertThat(Files.readString(folder.resolve("bills.html"))).contains(warned.size() * 20 + ".00");
         assertThat(folder.resolve("results.xlsx")).isNotEmptyFile();
-        assertThat(advice.subList(1, advice.size())).containsExactly("node --cluster NEW", "event create NEW");
+        assertThat(advice.subList(1, advice.size()))
+                .containsExactly("node --cluster NEW", "event create NEW --currency SIGN");
     }
 }

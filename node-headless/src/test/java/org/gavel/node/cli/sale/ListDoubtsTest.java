@@ -95,6 +95,19 @@ class ListDoubtsTest {
     }
 
     @Test
+    void shouldNotNameGuestsInAGuessedEncodingUnasked() throws IOException {
+        Files.writeString(folder.resolve("guests.csv"), "Paddle,Name\n1,Ayşe\n", Charset.forName("windows-1254"));
+
+        desk.run("sell @lots.csv" + SILENT);
+
+        assertThat(desk.run(ExitCode.USAGE, "guests --import @guests.csv")).contains("Ayþe", "--encoding", "--yes");
+        assertThat(desk.run("guests")).doesNotContain("Ay");
+
+        desk.run("guests --import @guests.csv --encoding windows-1254");
+        assertThat(desk.run("guests")).contains("Ayşe");
+    }
+
+    @Test
     void shouldRefuseADoubtfulListAsTheItemsOfANode() {
         assertThatThrownBy(() -> ItemsFile.read(folder.resolve("turkish.csv"), note -> {}))
                 .hasMessageContainingAll("Ayþe", "UTF-8");

@@ -75,6 +75,14 @@ final class AmountGrammar {
         return new TypedAmount(cents(text, whole + (decimals + "00").substring(0, 2), limit), currency);
     }
 
+    /** Returns true if the text is a number with one mark before its last three digits. */
+    static boolean hasOneGroup(String text) {
+        return AMBIGUOUS
+                .matcher(AmountParts.of(UnicodeCharacters.plainDigits(text).strip(), null)
+                        .number())
+                .matches();
+    }
+
     private static boolean isMarkedTwice(Matcher parts) {
         return parts.group("whole") != null
                 && parts.group("point") != null

@@ -26,8 +26,15 @@ public final class Currencies {
             "€", "EUR", "EURO", "EUR", "EUROS", "EUR", "£", "GBP", "¥", "JPY", "￥", "JPY", "円", "JPY", "YEN", "JPY",
             "₩", "KRW", "원", "KRW");
 
+    /** Gives the meaning of a shared name if it is the currency of a sale. Bills are not joined by these. */
+    private static final Map<String, String> USUAL = Map.of(
+            "$", "USD", "dollar", "USD", "dollars", "USD", "c$", "CAD", "£", "GBP", "pound", "GBP", "pounds", "GBP",
+            "¥", "JPY", "lei", "RON");
     /** These are names of currencies, but more often the first word of a text, as in "TOP prize" or "pound cake". */
-    private static final Set<String> OFTEN_WORDS = Set.of("ALL TOP CUP PEN MOP GEL BOB MAD SOS RON pound".split(" "));
+    private static final Pattern OFTEN_WORD = Pattern.compile("(?i)all|top|cup|pen|mop|gel|bob|mad|sos|ron|pound");
+    /** These are words in some language, unless they are in capitals. */
+    private static final Pattern SOMETIMES_WORD =
+            Pattern.compile("(?i)try|rub|cop|bam|yum|sit|dem|che|den|din|da|nu|um|ar");
 
     private static final int CODE_CHARS = 3;
 
@@ -41,15 +48,23 @@ public final class Currencies {
         return KEYS.getOrDefault(capitals, capitals);
     }
 
-    /** Returns true if the name may mean this currency, as 'kr' may mean 'SEK', and 'SEK' may mean 'kr'. */
+    /**
+     * Returns true if an amount with this name counts in this currency. The name may be vaguer than the currency, as
+     * 'kr' is beside 'SEK'. It may be more exact only in the currency's usual meaning: '$' takes 'USD', but not 'MXN'.
+     */
     public static boolean isSpelling(String name, String currency) {
-        return CurrencyNames.fold(name).equals(CurrencyNames.fold(currency))
-                || !Collections.disjoint(CurrencyNames.codesOf(name), CurrencyNames.codesOf(currency));
+        if (CurrencyNames.fold(name).equals(CurrencyNames.fold(currency))) {
+            return true;
+        }
+        Set<String> named = CurrencyNames.codesOf(name);
+        Set<String> meant = CurrencyNames.codesOf(USUAL.getOrDefault(CurrencyNames.fold(currency), currency));
+        return !Collections.disjoint(named, meant) && (named.containsAll(meant) || !meant.containsAll(named));
     }
 
-    /** Tests like {@link #isSpelling}, but takes '£' and '¥' in the meaning by which bills are joined. */
-    public static boolean isUsualSpelling(String name, String currency) {
-        return isSpelling(name, KEYS.getOrDefault(currency, currency));
+    /** Returns true if there is a currency that both names may mean. */
+    public static boolean mayBeSame(String one, String other) {
+        return CurrencyNames.fold(one).equals(CurrencyNames.fold(other))
+                || !Collections.disjoint(CurrencyNames.codesOf(one), CurrencyNames.codesOf(other));
     }
 
     /** Returns true if both can only mean the same currency, as '₺' and 'TL' do. */
@@ -63,7 +78,9 @@ public final class Currencies {
     public static List<String> spellings(String currency) {
         Set<String> names = new TreeSet<>(CurrencyNames.namesOf(CurrencyNames.codesOf(currency)));
         names.add(CurrencyNames.fold(currency));
-        names.removeIf(name -> name.isEmpty() || isMultiplier(name) && !name.equals(CurrencyNames.fold(currency)));
+        names.removeIf(name -> name.isEmpty()
+                || !isSpelling(name, currency)
+                || isMultiplier(name) && !name.equals(CurrencyNames.fold(currency)));
         return List.copyOf(names);
     }
 
@@ -92,6 +109,10 @@ public final class Currencies {
             return Optional.empty();
         }
         String expected = PlainText.line(currency.strip());
+        if (mayBeSame(name, currency) && !USUAL.containsKey(CurrencyNames.fold(currency))) {
+            return Optional.of(subject + " is in " + UnicodeCharacters.quoted(name) + ", but " + expected
+                    + " may be another currency; if it is the same, give " + toCorrect + " in " + expected);
+        }
         return Optional.of(
                 currency.isBlank()
                         ? UnicodeCharacters.quoted(name) + " is not a currency; write the number alone"
@@ -109,7 +130,7 @@ public final class Currencies {
                 names.stream().filter(name -> !name.isBlank()).distinct().toList();
         String exact = "";
         for (String name : used) {
-            used.stream().filter(other -> !isSpelling(name, other)).findFirst().ifPresent(other -> {
+            used.stream().filter(other -> !mayBeSame(name, other)).findFirst().ifPresent(other -> {
                 throw new IllegalArgumentException(
                         PlainText.line("the prices are in both " + name + " and " + other + "; use one currency"));
             });
@@ -127,16 +148,22 @@ public final class Currencies {
         return SIGN.matcher(text).matches() || CurrencyNames.isRecognised(text);
     }
 
-    /** Returns true if a word after an amount is its currency, and not the start of a text such as "Dollar days". */
+    /** Returns true if a word after an amount is its currency, and not the start of a text such as "Top prize". */
+    public static boolean isLikely(String word) {
+        return isRecognised(word)
+                && !OFTEN_WORD.matcher(word).matches()
+                && (isInCapitals(word) || !SOMETIMES_WORD.matcher(word).matches());
+    }
+
+    /** Returns true if a word names a currency even without an amount. Most codes do so only in capitals. */
     public static boolean isUnmistakable(String word) {
-        if (!isRecognised(word) || OFTEN_WORDS.contains(word)) {
-            return false;
-        }
         boolean isCode =
                 word.length() == CODE_CHARS && CurrencyNames.codesOf(word).contains(word.toUpperCase(Locale.ROOT));
-        return word.equals(word.toUpperCase(Locale.ROOT))
-                || SIGN.matcher(word).find()
-                || (isCode ? word.matches("(?i)eur|usd|gbp|chf") : word.equals(word.toLowerCase(Locale.ROOT)));
+        return isLikely(word) && (!isCode || isInCapitals(word) || word.matches("(?i)eur|usd|gbp|chf"));
+    }
+
+    private static boolean isInCapitals(String word) {
+        return word.equals(word.toUpperCase(Locale.ROOT));
     }
 
     /** Returns false if ISO 4217 gives no decimals to whatever the currency means. */

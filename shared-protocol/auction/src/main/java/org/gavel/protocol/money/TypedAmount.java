@@ -15,4 +15,9 @@ public record TypedAmount(long cents, String currency) {
     public static TypedAmount parse(String text) {
         return AmountGrammar.parse(text, null, ".", () -> Money.format(Money.AMOUNT_CENTS_MAX));
     }
+
+    /** Returns true for an amount such as {@code 45,500}, whose reading depends on the currency in which it counts. */
+    public static boolean needsCurrency(String text) {
+        return AmountGrammar.hasOneGroup(text);
+    }
 }

@@ -12,9 +12,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.items.MoneyFormat;
+import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
-import org.gavel.node.client.prompts.Assessment;
+import org.gavel.node.client.prompts.Entry;
+import org.gavel.node.client.prompts.ListText;
 import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.Item;
@@ -195,6 +197,10 @@ final class SaleDraft {
             return "The list's prices are in " + listedCurrency() + ", but the sale is in " + expectedCurrency()
                     + ". Correct the list, or change the sale's currency.";
         }
+        Optional<String> ambiguity = list == null ? Optional.empty() : list.ambiguityIn(expectedCurrency());
+        if (ambiguity.isPresent()) {
+            return LedgerModel.sentence(ambiguity.get());
+        }
         if (title.isEmpty()) {
             return "Give the sale a title, which the guests will see.";
         }
@@ -205,9 +211,9 @@ final class SaleDraft {
         }
     }
 
-    /** Returns the doubts about the list. */
-    Assessment assess() {
-        return list == null ? Assessment.CLEAR : list.entry().assess(MoneyFormat.notation());
+    /** Returns the list as an entry, which has no doubt if there is no list. */
+    Entry entry() {
+        return list == null ? ListText.CERTAIN : list.entry();
     }
 
     SaleRequest request() {

@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
@@ -212,7 +213,7 @@ public final class SaleForm extends VBox {
         if (items.isEmpty()) {
             showMessage("The cluster's catalogue has no items available. Choose your own lot list.", true);
         } else {
-            model.use(new LotList(items, List.of(), Reading.NONE, "", Map.of()));
+            model.use(new LotList(items, List.of(), Reading.NONE, "", Map.of(), Optional.empty()));
             if (title.getText().isBlank()) {
                 title.setText("Evening sale");
             }

@@ -7,13 +7,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.gavel.desktop.feed.Failures;
+import org.gavel.desktop.screens.ledger.DoubtDialog;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.desktop.ui.Dialogs;
 import org.gavel.node.catalogue.merge.SaleOpening;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClerkCommands;
-import org.gavel.node.client.prompts.Assessment;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.ClusterStatus;
@@ -25,7 +24,6 @@ import org.gavel.protocol.client.SaleRequest;
  * later, when everyone is present.
  */
 public final class SaleStart {
-    public static final String DOUBT = "sale-doubt";
 
     private static final String NO_ANSWER =
             "No answer yet. Try again with the same form; that completes this sale and does not create a second one.";
@@ -51,14 +49,7 @@ public final class SaleStart {
 
     /** Creates the sale, once the user has confirmed any doubts about its list. */
     public void start(SaleForm form) {
-        Assessment assessment = form.draft().assess();
-        if (assessment.isDoubtful()) {
-            Dialogs.Question question = new Dialogs.Question(
-                    DOUBT, assessment.question(), assessment.reasons(), assessment.action(), "Go back");
-            Dialogs.confirm(desk, question, () -> create(form));
-        } else {
-            create(form);
-        }
+        DoubtDialog.confirm(desk, form.draft().entry(), () -> create(form));
     }
 
     private void create(SaleForm form) {

@@ -19,7 +19,8 @@ class ListUpdateTest {
             List.of(),
             Reading.NONE,
             "",
-            Map.of()));
+            Map.of(),
+            Optional.empty()));
 
     private final SampleSale lots = SampleSale.waiting("live", 2, SampleSale.ME).open(1);
     private final SaleModel sale = new SaleModel(SampleSale.ME, "", 0, false);

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.gavel.desktop.testing.ManualClock;
 import org.gavel.node.catalogue.lots.Lot;
 import org.gavel.node.catalogue.lots.LotList;
@@ -30,7 +31,8 @@ class SaleDraftTest {
                         List.of(),
                         Reading.NONE,
                         "",
-                        Map.of()));
+                        Map.of(),
+                        Optional.empty()));
         draft.title("Frühlingsfest 2026");
     }
 
@@ -49,7 +51,7 @@ class SaleDraftTest {
     void shouldSendTheListsCurrencyAndAskForAnotherOnlyIfTheUserDoes() {
         List<Lot> lots =
                 List.of(new Lot("1", LotTexts.of("Lamp", null), 2_000L, null, null, 2, null, null, null, null));
-        draft.setList(Path.of("list.csv"), new LotList(lots, List.of(), Reading.NONE, "$", Map.of()));
+        draft.setList(Path.of("list.csv"), new LotList(lots, List.of(), Reading.NONE, "$", Map.of(), Optional.empty()));
         draft.usualCurrency("€");
         draft.currency("€");
         assertThat(draft.firstError()).startsWith("The list's prices are in $, but the sale is in €");

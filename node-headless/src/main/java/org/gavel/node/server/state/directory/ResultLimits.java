@@ -19,7 +19,7 @@ public record ResultLimits(int unbilledMax, int billedMax, long recordsCharsMax)
 
     private static final String REMEDY = "save the results with 'results --save results.xlsx --bills bills.html'. Then"
             + " stop the nodes, and start them with 'node --cluster NEW', and with a new --data folder if they had one. For a hosted"
-            + " event, use 'event create NEW'";
+            + " event, use 'event create NEW --currency SIGN'";
 
     /** Returns why another auction, or another sale of many lots, cannot start. */
     Optional<String> refusal(long billed, long recordsChars, boolean isSale) {
