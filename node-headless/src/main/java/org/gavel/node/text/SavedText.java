@@ -41,7 +41,7 @@ public final class SavedText {
 
     private SavedText() {}
 
-    /** Opens a file of any size for reading by lines, with any line endings. */
+    /** Opens a file of any size for reading by lines of up to {@link #CHARS_MAX} characters, with any line endings. */
     public static BufferedReader lines(Path file) throws IOException {
         InputStream in = new FilterInputStream(Files.newInputStream(file)) {
             @Override
@@ -50,7 +50,7 @@ public final class SavedText {
             }
         };
         try {
-            return lines(in);
+            return LineLimit.of(lines(in), CHARS_MAX);
         } catch (IOException e) {
             in.close();
             throw e;
@@ -96,6 +96,11 @@ public final class SavedText {
             }
             return text.toString();
         }
+    }
+
+    /** Decodes a short text, including any byte order mark. */
+    public static String decode(byte[] text) {
+        return new String(text, unicodeOf(text));
     }
 
     /** Returns the encoding in which text must be added to a file. It is UTF-8 for a new file, a pipe or a device. */

@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.io.StringReader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
@@ -14,11 +15,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.gavel.node.catalogue.lots.table.Row;
+import org.gavel.node.text.LineLimit;
 import org.gavel.node.text.SavedText;
 
 /** Reads a list that was saved as text: CSV with any common separator, or TSV, in Unicode or a legacy code page. */
@@ -33,6 +36,11 @@ final class TextTable {
     /** A spreadsheet that has formatted whole columns saves a million rows like this. */
     private static final Pattern EMPTY_ROW = Pattern.compile("(?:[\\t;|, ]|\"\")*+");
 
+    /** A row of a list is far shorter, even if a spreadsheet has padded it to its last column. */
+    private static final int LINE_CHARS_MAX = 1_000_000;
+    /** A workbook has the same limit. */
+    private static final int CELLS_MAX = 200_000;
+
     private final String text;
     private final Decoding decoding;
 
@@ -42,19 +50,21 @@ final class TextTable {
      * @param chosen the file's encoding, or null to detect it
      */
     TextTable(Path file, Charset chosen, Advice advice) throws IOException {
-        byte[] bytes;
         try (InputStream in = Files.newInputStream(file)) {
-            bytes = in.readNBytes((int) LotsFile.FILE_BYTES_MAX);
+            // Only empty rows can make a list longer than this, so the rest need not be in memory.
+            byte[] head = in.readNBytes(SavedText.CHARS_MAX);
+            Charset encoding = chosen == null ? SavedText.encodingOf(head) : chosen;
+            CodingErrorAction onError = chosen == null ? CodingErrorAction.REPLACE : CodingErrorAction.REPORT;
+            CharsetDecoder decoder =
+                    encoding.newDecoder().onMalformedInput(onError).onUnmappableCharacter(onError);
+            InputStream whole = new SequenceInputStream(new ByteArrayInputStream(head), in);
+            try {
+                text = withoutPadding(LineLimit.of(SavedText.lines(whole, decoder), LINE_CHARS_MAX));
+            } catch (CharacterCodingException e) {
+                throw new IOException("it is not text in " + encoding.name() + "; " + advice.chooseEncoding(), e);
+            }
+            decoding = Decoding.of(text, encoding, chosen == null, advice);
         }
-        Charset encoding = chosen == null ? SavedText.encodingOf(bytes) : chosen;
-        CodingErrorAction onError = chosen == null ? CodingErrorAction.REPLACE : CodingErrorAction.REPORT;
-        CharsetDecoder decoder = encoding.newDecoder().onMalformedInput(onError).onUnmappableCharacter(onError);
-        try {
-            text = withoutPadding(SavedText.lines(new ByteArrayInputStream(bytes), decoder));
-        } catch (CharacterCodingException e) {
-            throw new IOException("it is not text in " + encoding.name() + "; " + advice.chooseEncoding(), e);
-        }
-        decoding = Decoding.of(text, encoding, chosen == null, advice);
     }
 
     /** Shrinks each empty row to its line break, which keeps the numbers of the rows, and drops those at the end. */
@@ -105,8 +115,14 @@ final class TextTable {
                 .setLenientEof(true)
                 .get();
         List<Row> rows = new ArrayList<>();
+        long cells = 0;
         try (CSVParser parser = CSVParser.parse(new StringReader(csv + "\n" + END), format)) {
             for (CSVRecord record : parser) {
+                cells += record.stream().filter(value -> !value.isBlank()).count();
+                if (cells > CELLS_MAX) {
+                    throw new IOException(
+                            String.format(Locale.ROOT, "it has more than %,d cells; is it the right file?", CELLS_MAX));
+                }
                 Row row = new Row(
                         (int) record.getRecordNumber(),
                         Arrays.stream(record.values())

@@ -15,6 +15,7 @@ import org.gavel.node.cli.command.CommandContext;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.text.FileTrouble;
+import org.gavel.node.text.LineLimit;
 import org.gavel.node.text.PrivateFiles;
 import org.gavel.node.text.SavedText;
 import org.gavel.node.text.SystemText;
@@ -37,6 +38,9 @@ import picocli.CommandLine.Spec;
         footer = {"", "Examples:", "  gavel-node demo --history demo.jsonl", "  gavel-node check-history demo.jsonl",
             "  gavel-node check-history mine.jsonl --draw mine.svg", "  gavel-node check-history ana.jsonl bo.jsonl"})
 public final class CheckHistoryCommand implements Callable<Integer> {
+    /** The longest line is a call with all lots of a sale, which may take 1,200 kB. */
+    private static final int LINE_CHARS_MAX = 2_000_000;
+
     @Spec
     CommandSpec spec;
 
@@ -93,7 +97,7 @@ public final class CheckHistoryCommand implements Callable<Integer> {
         try {
             try {
                 for (Path file : files) {
-                    sources.add(new HistorySource(files.size() == 1 ? "" : SystemText.name(file), SavedText.lines(file)));
+                    sources.add(new HistorySource(files.size() == 1 ? "" : SystemText.name(file), LineLimit.of(SavedText.lines(file), LINE_CHARS_MAX)));
                 }
                 return new HistoryChecker(budget).check(sources, context.lines()::err);
             } finally {
