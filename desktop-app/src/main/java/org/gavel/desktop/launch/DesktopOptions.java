@@ -78,7 +78,7 @@ public final class DesktopOptions {
     @Option(names = "--passphrase-file", paramLabel = "FILE", description = "file with the passphrase of a secured cluster, as printed by 'gavel-node phrase'; without this option the app asks for it")
     void words(Path file) {
         try {
-            words = Passphrases.read(file);
+            words = Passphrases.read(file).phrase();
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), "--passphrase-file: " + e.getMessage(), e);
         }

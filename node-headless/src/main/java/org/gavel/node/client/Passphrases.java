@@ -3,7 +3,8 @@ package org.gavel.node.client;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SavedText;
 import org.gavel.node.text.Spelling;
@@ -20,22 +21,32 @@ public final class Passphrases {
     private Passphrases() {}
 
     /**
-     * Reads the passphrase from a file.
+     * What a passphrase file holds.
+     *
+     * @param operators most files list none
+     */
+    public record Contents(Phrase phrase, List<Operator> operators) {
+        /** Parses the text of a passphrase file. */
+        public static Contents parse(String text) {
+            return new Contents(Passphrases.parse(text.replaceAll("(?m)^\\s*operator .*$", "")), Operators.parse(text));
+        }
+
+        /** Returns a text from which {@link #parse} gives the same contents. */
+        public String text() {
+            return Stream.concat(Stream.of(phrase), operators.stream())
+                    .map(Object::toString)
+                    .collect(Collectors.joining("\n"));
+        }
+    }
+
+    /**
+     * Reads a passphrase file once, so it may be a pipe.
      *
      * @throws IllegalArgumentException with a message for the user, if the file is unreadable or holds something else
      */
-    public static Phrase read(Path file) {
-        return from(file, text -> parse(text.replaceAll("(?m)^\\s*operator .*$", "")));
-    }
-
-    /** Returns the operators that the passphrase file lists. Most files list none. */
-    public static List<Operator> operators(Path file) {
-        return from(file, Operators::parse);
-    }
-
-    private static <T> T from(Path file, Function<String, T> reader) {
+    public static Contents read(Path file) {
         try {
-            return reader.apply(SavedText.read(file));
+            return Contents.parse(SavedText.read(file));
         } catch (IOException e) {
             throw new IllegalArgumentException(
                     "the passphrase file " + SystemText.name(file) + " cannot be read (" + FileTrouble.reason(e) + ")",

@@ -139,7 +139,7 @@ public final class EventFolder {
 
     public Phrase passphrase() {
         try {
-            return Passphrases.read(passphraseFile());
+            return Passphrases.read(passphraseFile()).phrase();
         } catch (IllegalArgumentException e) {
             throw unreadable(e.getMessage(), e);
         }

@@ -104,7 +104,7 @@ public final class LocalChecks {
         if (state.filter(ServiceState::photosStuck).isPresent()) {
             problems.add(PHOTOS_STUCK);
         }
-        if (folder.siblings().hasOtherVersionOf(folder.name())) {
+        if (!folder.siblings().otherVersionsOf(folder.name()).isEmpty()) {
             problems.add(OTHER_VERSION);
         }
         if (state.filter(it -> !it.awake()).isPresent()) {

@@ -39,8 +39,8 @@ final class RestoredNode {
             pictures.put(next.get());
         }
         // The node itself records its machine when it starts.
-        NodeDataDirectory.Start start =
-                new NodeDataDirectory.Start(null, NodeIdentity.randomUid(), System.currentTimeMillis(), "", false);
+        NodeDataDirectory.Start start = new NodeDataDirectory.Start(
+                null, NodeIdentity.randomUid(), System.currentTimeMillis(), "", false, true);
         try (NodeDataDirectory directory = NodeDataDirectory.open(dataFolder, start)) {
             writeLogs(directory, event, probableAddress(network));
         } catch (DataFolderException e) {

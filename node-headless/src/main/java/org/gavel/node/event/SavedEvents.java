@@ -170,12 +170,13 @@ public final class SavedEvents {
         return events;
     }
 
-    /** Returns true if this computer has the data of another event with the same original, or of that original. */
-    boolean hasOtherVersionOf(String name) {
+    /** Returns the names of the other events with the same original, or that original, whose data this computer has. */
+    public List<String> otherVersionsOf(String name) {
         return names(message -> {}).stream()
                 .filter(other -> !other.equals(name)
                         && named(other).filter(EventFolder::hasCopies).isPresent())
-                .anyMatch(other -> RestoredName.original(other).equals(RestoredName.original(name)));
+                .filter(other -> RestoredName.original(other).equals(RestoredName.original(name)))
+                .toList();
     }
 
     private List<String> names(Consumer<String> onUnreadable) {

@@ -36,6 +36,7 @@ public enum NodeProblem implements Worded {
                 case COPY -> COPIED_FOLDER;
                 case NEWER_FORMAT -> NEWER_DATA;
                 case FOREIGN_FILES -> DISK;
+                case NO_PASSPHRASE -> REFUSED;
             };
         } else if (failure instanceof StoreReplacedException) {
             return COPIED_FOLDER;

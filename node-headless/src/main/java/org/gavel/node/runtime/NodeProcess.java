@@ -122,8 +122,9 @@ public final class NodeProcess {
         NodeFolders own = NodeFolders.ofPerson(storage.environment(), platform, SystemText.home());
         NodeFolders accounts = NodeFolders.ofPerson(storage.environment(), platform, SystemText.accountHome());
         String machine = NodeFolders.machine(storage.environment(), platform, SystemText.home());
+        boolean secured = security.admission().isSealed();
         NodeDataDirectory.Start start =
-                new NodeDataDirectory.Start(config.uid(), randomUid, nowMs, machine, storage.moved());
+                new NodeDataDirectory.Start(config.uid(), randomUid, nowMs, machine, storage.moved(), secured);
         if (storage.folder() != null) {
             return NodeDataDirectory.open(storage.folder(), start);
         }
@@ -133,7 +134,12 @@ public final class NodeProcess {
         IntFunction<NodeDataDirectory.Start> numbered = number -> bind.isLoopback()
                 ? start
                 : new NodeDataDirectory.Start(
-                        config.uid(), NodeIdentity.randomUid(bind.ipv4(), number), nowMs, machine, storage.moved());
+                        config.uid(),
+                        NodeIdentity.randomUid(bind.ipv4(), number),
+                        nowMs,
+                        machine,
+                        storage.moved(),
+                        secured);
         return folders.open(config.cluster(), config.name(), storage.firstNumber(), numbered, output::onNotice);
     }
 

@@ -32,7 +32,7 @@ class FilesTest {
     Path directory;
 
     private static NodeDataDirectory.Start start(Uid wanted, Uid drawn, long nowMs) {
-        return new NodeDataDirectory.Start(wanted, drawn, nowMs, "this machine", false);
+        return new NodeDataDirectory.Start(wanted, drawn, nowMs, "this machine", false, false);
     }
 
     @Test

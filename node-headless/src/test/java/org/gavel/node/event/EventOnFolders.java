@@ -136,7 +136,7 @@ final class EventOnFolders implements AutoCloseable {
                 disk = new FolderHost(
                         process,
                         folder.nodeData(),
-                        new NodeDataDirectory.Start(null, drawn, process.wallClockMs(), "", false));
+                        new NodeDataDirectory.Start(null, drawn, process.wallClockMs(), "", false, true));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }

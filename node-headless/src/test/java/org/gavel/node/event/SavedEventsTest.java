@@ -124,7 +124,8 @@ class SavedEventsTest {
     void shouldGiveAFolderOfAnEarlierVersionToTheMachineOfItsNode() throws IOException {
         EventFolder folder = saveFair(onMachine(""), 1);
         Files.delete(folder.path().resolve("owner.json"));
-        NodeDataDirectory.open(folder.nodeData(), new NodeDataDirectory.Start(null, new Uid(1), 1, "first", false))
+        NodeDataDirectory.open(
+                        folder.nodeData(), new NodeDataDirectory.Start(null, new Uid(1), 1, "first", false, false))
                 .close();
 
         assertThat(onMachine("first").find("Fair").path()).isEqualTo(folder.path());

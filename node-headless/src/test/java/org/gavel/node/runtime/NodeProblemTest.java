@@ -18,7 +18,7 @@ class NodeProblemTest {
     Path folder;
 
     private static NodeProblem ofOpening(Path data) {
-        NodeDataDirectory.Start start = new NodeDataDirectory.Start(null, new Uid(1), 1, "machine", false);
+        NodeDataDirectory.Start start = new NodeDataDirectory.Start(null, new Uid(1), 1, "machine", false, false);
         return NodeProblem.of(
                 catchThrowable(() -> NodeDataDirectory.open(data, start).close()));
     }

@@ -12,7 +12,6 @@ import org.gavel.node.cli.options.DatabaseOptions;
 import org.gavel.node.cli.options.DurationConverter;
 import org.gavel.node.cli.options.MetricsConverter;
 import org.gavel.node.cli.options.NameConverter;
-import org.gavel.node.cli.options.StandardInput;
 import org.gavel.node.cli.options.UidConverter;
 import org.gavel.node.cli.options.WebConverter;
 import org.gavel.node.cli.output.CliException;
@@ -77,6 +76,9 @@ public final class NodeCommand extends BoundedCommand {
 
     @Option(names = RepeatedCommand.TURN_OPTION, hidden = true, description = "wait for a line on standard input before opening any folder or port")
     boolean awaitsTurn;
+
+    @Option(names = RepeatedCommand.INPUT_OPTION, hidden = true, description = "take the passphrase from the supervisor, on standard input")
+    boolean takesOverPassphrase;
 
     @Option(names = "--open", description = "run on a network without a passphrase: anybody there can then bid under any name, read the guests' "
             + "contact details and change bills")
@@ -170,6 +172,9 @@ public final class NodeCommand extends BoundedCommand {
         if (nodes > 1 && nodeNumber == null) {
             return superviseNodes();
         }
+        if (takesOverPassphrase) {
+            cluster.takeOver(context.in());
+        }
         if (verbose) {
             // The log is not set up before its first use.
             System.setProperty(LogSetup.LEVEL, "INFO");
@@ -195,10 +200,10 @@ public final class NodeCommand extends BoundedCommand {
 
     private int superviseNodes() throws InterruptedException {
         List<String> typed = spec.root().commandLine().getParseResult().originalArgs();
-        String passphrase = cluster.readsStandardInput() ? StandardInput.readLine(context.in()) : null;
+        String passphrase = cluster.handOver(context.in());
         try (WaitingNodes starter = new WaitingNodes(new RepeatedCommand(typed.subList(1, typed.size()), passphrase, isUnattended()), nodes)) {
             NodeSupervisor supervisor = new NodeSupervisor(starter, RestartPolicy.AFTER_CRASH, (number, line) -> context.lines().out(line), context.lines()::err);
-            supervisor.listenForRestarts(new RestartListener(cluster, passphrase));
+            supervisor.listenForRestarts(new RestartListener(cluster));
             Runtime.getRuntime().addShutdownHook(new Thread(supervisor::stop, "stop-nodes"));
             if (exitWithParent) {
                 supervisor.stopAtEndOf(context.in());

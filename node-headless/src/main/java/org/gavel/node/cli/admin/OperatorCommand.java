@@ -72,8 +72,7 @@ public final class OperatorCommand implements Callable<Integer> {
             return ExitCode.DONE;
         }
         try {
-            Passphrases.read(passphraseFile);
-            boolean known = Passphrases.operators(passphraseFile).stream()
+            boolean known = Passphrases.read(passphraseFile).operators().stream()
                     .anyMatch(one -> one.key().equals(operator.key()));
             if (!known) {
                 Files.writeString(

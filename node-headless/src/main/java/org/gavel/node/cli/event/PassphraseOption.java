@@ -28,8 +28,8 @@ final class PassphraseOption {
                 return Passphrases.parse(Question.secret(context, "Enter the passphrase of " + whose + ":"));
             }
             return file.toString().equals("-")
-                    ? Passphrases.parse(StandardInput.readLine(context.in()))
-                    : Passphrases.read(file);
+                    ? Passphrases.parse(StandardInput.readSavedLine(context.in()))
+                    : Passphrases.read(file).phrase();
         } catch (IllegalArgumentException e) {
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
         }

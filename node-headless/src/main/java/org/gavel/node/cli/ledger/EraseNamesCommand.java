@@ -10,6 +10,9 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.event.EventSentences;
+import org.gavel.node.event.SavedEvents;
+import org.gavel.node.text.SystemText;
+import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.Erasure;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.status.CatalogueStatus;
@@ -19,6 +22,7 @@ import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.notation.SaleTitles;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.text.Plurals;
+import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.EventProfile;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
@@ -30,7 +34,7 @@ import picocli.CommandLine.Option;
         description = {
             "Removes the names and contact details of guests from every node's disk, and says what remains.",
             "Paddles and amounts stay, and all phones are signed out. This cannot be undone, so save the results first.",
-            "It exits with 5 if a node, a computer or the database may still have the names."
+            "It exits with 5 if a node, a computer, another version of the event or the database may still have the names."
         },
         footer = {"", "Example:", "  gavel-node results --save results.csv", "  gavel-node erase-names"})
 public final class EraseNamesCommand extends ClientCommand {
@@ -41,7 +45,7 @@ public final class EraseNamesCommand extends ClientCommand {
             "paddles, bidder IDs, amounts and times",
             "the lots with their donors' names, and the texts of extra charges",
             "the names of operators and nodes",
-            "backups, other versions of a restored event, console logs, recordings, guest lists, and saved results, bills and cards",
+            "backups, other computers' versions of a restored event, console logs, recordings, guest lists, and saved results, bills and cards",
             "whatever is stored on each bidder's and clerk's own computer",
             "deleted data that a recovery tool may find on a disk that is not encrypted");
 
@@ -66,10 +70,18 @@ public final class EraseNamesCommand extends ClientCommand {
         EventProfile event = await(house.currentWebDirectory()).event();
         Erasure erasure = await(house.eraseNames());
         StrayCopies computers = StrayCopies.after(erasure, event);
-        CatalogueStatus database = await(house.status()).catalogue();
+        ClusterStatus status = await(house.status());
+        List<String> versions = SavedEvents.ofUser(
+                        context.environment(), Computer.Platform.current(), SystemText.home())
+                .otherVersionsOf(status.cluster());
+        CatalogueStatus database = status.catalogue();
         boolean databaseWaits = database != null && database.waitingResults() > 0;
-        boolean isComplete = erasure.isComplete() && computers.names().isEmpty() && !databaseWaits;
+        boolean isComplete =
+                erasure.isComplete() && computers.names().isEmpty() && !databaseWaits && versions.isEmpty();
         report(erasure, computers, isComplete);
+        versions.forEach(name -> context.lines()
+                .err("This computer also has " + name + ", another version of this event, whose names were not erased."
+                        + " Remove it with 'gavel-node event delete " + name + "'."));
         if (databaseWaits) {
             context.lines()
                     .err("gavel_results still has winners' names, until 'status' shows no waiting results"

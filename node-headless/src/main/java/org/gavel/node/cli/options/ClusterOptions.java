@@ -1,8 +1,11 @@
 package org.gavel.node.cli.options;
 
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
@@ -27,6 +30,8 @@ public final class ClusterOptions {
     static final int CLUSTER_CHARS_MAX = 64;
     static final int PEERS_MAX = 128;
     private static final String STANDARD_INPUT = "-";
+    /** This leaves ample room for a passphrase and all its operators. */
+    private static final int HANDOVER_BYTES_MAX = 16_384;
 
     @Spec(Spec.Target.MIXEE)
     CommandSpec command;
@@ -36,7 +41,8 @@ public final class ClusterOptions {
     private List<Address> peers = new ArrayList<>();
     /** Of a closed cluster; null until it is needed, and for an open one. */
     private ClusterKey key;
-    private List<Operator> operators = List.of();
+    /** Is null until it has been read, which a pipe allows only once. */
+    private Passphrases.Contents passphrase;
     private volatile boolean closed;
 
     @Option(names = "--bind", paramLabel = "WHERE", defaultValue = "loopback",
@@ -105,22 +111,39 @@ public final class ClusterOptions {
         return passphraseFile != null;
     }
 
-    /** Returns whether the passphrase comes from standard input. */
-    public boolean readsStandardInput() {
-        return passphraseFile != null && passphraseFile.toString().equals(STANDARD_INPUT);
+    /** Returns the passphrase as one line for {@link #takeOver}, or null if another process can read the file itself. */
+    public String handOver(InputStream in) {
+        boolean isThisProcesses = passphraseFile != null && (readsStandardInput() || !Files.isRegularFile(passphraseFile)
+                || passphraseFile.startsWith("/dev") || passphraseFile.startsWith("/proc"));
+        return isThisProcesses ? Base64.getEncoder().encodeToString(passphrase(in).text().getBytes(StandardCharsets.UTF_8)) : null;
+    }
+
+    /** Takes the passphrase from a line that {@link #handOver} has made, in place of the file. */
+    public void takeOver(InputStream in) {
+        passphrase = Passphrases.Contents.parse(new String(Base64.getDecoder().decode(StandardInput.readLine(in, HANDOVER_BYTES_MAX)), StandardCharsets.UTF_8));
+    }
+
+    private boolean readsStandardInput() {
+        return passphraseFile.toString().equals(STANDARD_INPUT);
+    }
+
+    private Passphrases.Contents passphrase(InputStream in) {
+        if (passphrase == null) {
+            try {
+                passphrase = readsStandardInput() ? Passphrases.Contents.parse(StandardInput.readSavedLine(in)) : Passphrases.read(passphraseFile);
+            } catch (IllegalArgumentException e) {
+                throw new CliException(ExitCode.USAGE, e.getMessage(), e);
+            }
+        }
+        return passphrase;
     }
 
     /** @param in where words may stand that no file has */
     public Admission admission(InputStream in) {
         if (key == null && passphraseFile != null) {
-            try {
-                boolean typed = readsStandardInput();
-                operators = typed ? List.of() : Passphrases.operators(passphraseFile);
-                admit(typed ? Passphrases.parse(StandardInput.readLine(in)) : Passphrases.read(passphraseFile));
-            } catch (IllegalArgumentException e) {
-                throw new CliException(ExitCode.USAGE, e.getMessage(), e);
-            }
+            admit(passphrase(in).phrase());
         }
+        List<Operator> operators = passphrase == null ? List.of() : passphrase.operators();
         return Admission.to(cluster, key, new Operators(operators, key == null ? null : PersonalKeyFile.of(SystemText.environment()).key()), () -> closed = true);
     }
 

@@ -2,8 +2,10 @@ package org.gavel.node.cli.options;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.text.SavedText;
 
 /** Reads a short answer from standard input without buffering, so that the rest of the input stays there. */
 public final class StandardInput {
@@ -12,9 +14,18 @@ public final class StandardInput {
     private StandardInput() {}
 
     public static String readLine(InputStream in) {
+        return readLine(in, ANSWER_BYTES_MAX);
+    }
+
+    /** Reads a line that may have been redirected from a file in any form of Unicode. */
+    public static String readSavedLine(InputStream in) {
+        return SavedText.decode(readLine(in).getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    static String readLine(InputStream in, int bytesMax) {
         StringBuilder line = new StringBuilder();
         try {
-            for (int c = in.read(); c >= 0 && c != '\n' && line.length() < ANSWER_BYTES_MAX; c = in.read()) {
+            for (int c = in.read(); c >= 0 && c != '\n' && line.length() < bytesMax; c = in.read()) {
                 line.append((char) c);
             }
         } catch (IOException e) {

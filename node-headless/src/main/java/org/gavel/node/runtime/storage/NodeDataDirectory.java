@@ -50,8 +50,9 @@ public final class NodeDataDirectory implements AutoCloseable {
      * @param nowMs   wall-clock time
      * @param machine see {@link FolderLocation#machine}
      * @param moved   the person says that no other node has this directory, or a copy of it
+     * @param secured whether the node has a passphrase
      */
-    public record Start(Uid wanted, Uid drawn, long nowMs, String machine, boolean moved) { }
+    public record Start(Uid wanted, Uid drawn, long nowMs, String machine, boolean moved, boolean secured) { }
 
     /** The directory is another node's. */
     static final class TakenException extends DataFolderException {
@@ -67,7 +68,7 @@ public final class NodeDataDirectory implements AutoCloseable {
         private static final long serialVersionUID = 1;
 
         /** Why the directory is refused. */
-        public enum Reason { COPY, NEWER_FORMAT, FOREIGN_FILES }
+        public enum Reason { COPY, NEWER_FORMAT, FOREIGN_FILES, NO_PASSPHRASE }
 
         private final Reason reason;
 
@@ -87,6 +88,7 @@ public final class NodeDataDirectory implements AutoCloseable {
     private NodeIdentity identity;
     private final List<String> notices = new ArrayList<>();
     private boolean upgraded;
+    private boolean secured;
     private FolderLocation here;
     private Checkpoint checkpoint;
     private FileStore store;
@@ -103,7 +105,7 @@ public final class NodeDataDirectory implements AutoCloseable {
      * sets unusable logs aside and stores the doubt.
      *
      * @throws TakenException if it is another node's: locked, another uid's, another machine's
-     * @throws RefusedException if it is a copy, holds somebody else's {@code log}, or is of a later version
+     * @throws RefusedException if it is a copy, holds somebody else's {@code log}, is of a later version, or needs a passphrase
      * @throws DataFolderException with a sentence if it is unwritable
      */
     public static NodeDataDirectory open(Path directory, Start start) {
@@ -185,6 +187,11 @@ public final class NodeDataDirectory implements AutoCloseable {
         if (stored != null && !start.moved() && stored.isOfAnotherMachineThan(start.machine())) {
             throw new TakenException(withAdvice(FolderCheck.copy(directory, CopyCheck.OTHER_MACHINE)));
         }
+        if (stored != null && stored.secured() && !start.secured()) {
+            throw new RefusedException(RefusedException.Reason.NO_PASSPHRASE, "the data folder " + SystemText.name(directory) + " belongs to a secured cluster, "
+                    + "and this node has no passphrase; give it with --passphrase-file FILE. For an open cluster, choose another --cluster name or --data folder");
+        }
+        secured = start.secured();
         running = RunningMark.take(directory).orElseThrow(this::inUse);
         FolderCheck check = check(start);
         Trust trust = stored == null ? Trust.TRUSTED : trustIn(check, start.moved());
@@ -273,7 +280,7 @@ public final class NodeDataDirectory implements AutoCloseable {
 
     private void save() throws IOException {
         Fingerprint fingerprint = Fingerprint.of(directory, checkpoint.file(), directory.resolve(LOGS), directory.resolve(LOCK));
-        new NodeFile(NodeFile.FORMAT, uid().toString(), incarnation(), home(), here, fingerprint).write(directory);
+        new NodeFile(NodeFile.FORMAT, uid().toString(), incarnation(), home(), here, fingerprint, secured).write(directory);
     }
 
     private Path createLogs() throws IOException {

@@ -18,15 +18,22 @@ import org.gavel.protocol.wire.MalformedException;
  *
  * @param lastUsed is null in the files of the earliest versions
  * @param fingerprint is null in format 1, and in format 2 on a file system without stable inodes
+ * @param secured whether the node last ran with a passphrase, which is unknown and false before format 4
  */
 record NodeFile(
-        long format, String uid, long incarnation, long home, FolderLocation lastUsed, Fingerprint fingerprint) {
+        long format,
+        String uid,
+        long incarnation,
+        long home,
+        FolderLocation lastUsed,
+        Fingerprint fingerprint,
+        boolean secured) {
     static final String NAME = "node.json";
     /**
      * Format 2 adds the fingerprint and the checkpoint beside the file, and format 3 a fingerprint for every file
-     * system. A file without a number has format 1.
+     * system. Format 4 adds {@code secured}. A file without a number has format 1.
      */
-    static final int FORMAT = 3;
+    static final int FORMAT = 4;
 
     private static final int MARK_CHARS_MAX = 200;
     private static final int PATH_CHARS_MAX = 10_000;
@@ -57,7 +64,8 @@ record NodeFile(
                     in.number("incarnation"),
                     in.numberOr("home", 0L),
                     lastUsed(in),
-                    in.has("fingerprint") ? Fingerprint.read(in.object("fingerprint", "fingerprint")) : null);
+                    in.has("fingerprint") ? Fingerprint.read(in.object("fingerprint", "fingerprint")) : null,
+                    in.flagOr("secured", false));
             return stored.incarnation > 0 && !in.uid("uid").isNobody() ? Optional.of(stored) : Optional.empty();
         } catch (MalformedException | CharacterCodingException e) {
             return Optional.empty();

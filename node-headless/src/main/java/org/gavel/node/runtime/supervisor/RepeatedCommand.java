@@ -11,7 +11,7 @@ import org.gavel.node.runtime.launcher.JvmLauncher;
  * the environment and Java's options, so it reads the same settings.
  *
  * @param options the arguments after {@code node}, as the user typed them
- * @param input a line for each node's standard input, or null for none
+ * @param input the passphrase, for each node's standard input, or null if the nodes need none or read it themselves
  * @param unattended whether the system has started the command, and not a person
  */
 public record RepeatedCommand(List<String> options, String input, boolean unattended) {
@@ -22,6 +22,9 @@ public record RepeatedCommand(List<String> options, String input, boolean unatte
     /** This hidden option makes a node wait for a line on its standard input before it does anything. */
     public static final String TURN_OPTION = "--await-turn";
 
+    /** This hidden option tells a node that the first line of its standard input is the passphrase. */
+    public static final String INPUT_OPTION = "--passphrase-from-supervisor";
+
     /** Starts a process that waits for its turn. */
     Process start(JvmLauncher launcher, int number, boolean restart) throws IOException {
         List<String> wanted = JvmFlags.forNode(JvmFlags.given());
@@ -31,6 +34,9 @@ public record RepeatedCommand(List<String> options, String input, boolean unatte
     /** Leaves {@code --moved} out of a restart, because it turns the check for copied data folders off. */
     List<String> arguments(int number, boolean restart) {
         List<String> arguments = new ArrayList<>(List.of("node", NUMBER_OPTION + "=" + number, TURN_OPTION));
+        if (input != null) {
+            arguments.add(INPUT_OPTION);
+        }
         if (restart || unattended) {
             arguments.add(UNATTENDED_OPTION);
         }

@@ -246,9 +246,36 @@ class NodeStorageTest {
 
     @Test
     void shouldRefuseANodeFileOfALaterFormat() throws Exception {
-        String later = "{\"format\":4,\"uid\":\"2a\",\"incarnation\":5}";
+        String later = "{\"format\":5,\"uid\":\"2a\",\"incarnation\":5}";
         Files.writeString(Files.createDirectories(data).resolve("node.json"), later);
         assertRefused("later version");
         assertThat(data.resolve("node.json")).hasContent(later);
+    }
+
+    @Test
+    void shouldRefuseTheDataOfASecuredClusterWithoutAPassphrase() throws Exception {
+        Path words = Files.writeString(scratch.resolve("words"), "amber kite lemon otter wire");
+        String uid = runOnce("--passphrase-file", words.toString());
+
+        assertRefused(data.toString(), "secured cluster", "--passphrase-file");
+
+        Files.writeString(words, "kite amber lemon otter wire");
+        assertThat(runOnce("--passphrase-file", words.toString()))
+                .as("with a new passphrase")
+                .isEqualTo(uid);
+    }
+
+    @Test
+    void shouldOpenANodeFileOfFormat3AndNoteThePassphrase() throws Exception {
+        String uid = runOnce();
+        Path file = data.resolve("node.json");
+        Files.writeString(
+                file,
+                Files.readString(file).replace("\"format\":4", "\"format\":3").replace(",\"secured\":false", ""));
+        Path words = Files.writeString(scratch.resolve("words"), "amber kite lemon otter wire");
+
+        assertThat(runOnce("--passphrase-file", words.toString(), "--moved")).isEqualTo(uid);
+
+        assertThat(file).content().contains("\"format\":4", "\"secured\":true");
     }
 }

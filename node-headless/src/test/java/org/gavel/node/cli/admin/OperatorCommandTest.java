@@ -32,8 +32,8 @@ class OperatorCommandTest {
         assertThat(program.out.get(0)).startsWith("Anna-B is an operator");
         assertThat(program.out.get(0)).contains("every machine", "restart every node");
         assertThat(program.out.get(1)).contains("as before", "restart every node");
-        assertThat(Passphrases.read(passphrase)).hasToString("amber kite lemon otter wire");
-        List<Operators.Operator> known = Passphrases.operators(passphrase);
+        assertThat(Passphrases.read(passphrase).phrase()).hasToString("amber kite lemon otter wire");
+        List<Operators.Operator> known = Passphrases.read(passphrase).operators();
         assertThat(known).singleElement().extracting(Operators.Operator::name).isEqualTo("Anna-B");
         byte[] text = {1, 2, 3};
         Operators atHome =
@@ -54,8 +54,8 @@ class OperatorCommandTest {
         assertThat(program.run("operator", "--as", "Zoë", "--passphrase-file", passphrase.toString()))
                 .isZero();
 
-        assertThat(Passphrases.read(passphrase)).hasToString("amber kite lemon otter wire");
-        assertThat(Passphrases.operators(passphrase))
+        assertThat(Passphrases.read(passphrase).phrase()).hasToString("amber kite lemon otter wire");
+        assertThat(Passphrases.read(passphrase).operators())
                 .extracting(Operators.Operator::name)
                 .containsExactly("Zoë");
     }

@@ -69,7 +69,8 @@ class FolderCheckTest {
     }
 
     private NodeDataDirectory open(boolean moved, Fsync disk) {
-        return NodeDataDirectory.open(data, new NodeDataDirectory.Start(null, new Uid(nextUid++), 1, "", moved), disk);
+        return NodeDataDirectory.open(
+                data, new NodeDataDirectory.Start(null, new Uid(nextUid++), 1, "", moved, false), disk);
     }
 
     private void run(boolean moved, Consumer<Store> node) throws IOException {

@@ -39,7 +39,7 @@ class NodeFoldersTest {
     }
 
     private NodeDataDirectory.Start start(Uid wanted, String machine, boolean moved) {
-        return new NodeDataDirectory.Start(wanted, new Uid(drawn++), 1_000, machine, moved);
+        return new NodeDataDirectory.Start(wanted, new Uid(drawn++), 1_000, machine, moved, false);
     }
 
     private NodeDataDirectory.Start start() {

@@ -117,8 +117,8 @@ class OtherFileSystemsTest {
                 program.out.forEach(System.out::println);
                 program.err.forEach(System.out::println);
             }
-            try (NodeDataDirectory directory =
-                    NodeDataDirectory.open(folder, new NodeDataDirectory.Start(null, new Uid(1), 1, "", false))) {
+            try (NodeDataDirectory directory = NodeDataDirectory.open(
+                    folder, new NodeDataDirectory.Start(null, new Uid(1), 1, "", false, false))) {
                 directory
                         .lasting(Assertions::fail, Assertions::fail)
                         .source()
@@ -128,7 +128,7 @@ class OtherFileSystemsTest {
                 if (arguments.length > 1) {
                     // A new lock file stands for the separate lock that a network drive may grant another machine.
                     Files.delete(folder.resolve(NodeDataDirectory.LOCK));
-                    NodeDataDirectory.open(folder, new NodeDataDirectory.Start(null, new Uid(2), 2, "", true))
+                    NodeDataDirectory.open(folder, new NodeDataDirectory.Start(null, new Uid(2), 2, "", true, false))
                             .close();
                 }
             } catch (NodeDataDirectory.TakenException e) {

@@ -23,7 +23,7 @@ class PictureStoreTest {
 
     @Test
     void shouldKeepPicturesInADataFolderThatStillOpens() throws IOException {
-        var start = new NodeDataDirectory.Start(null, Uid.parseHex("00000000000000a1"), 1_000, "machine", false);
+        var start = new NodeDataDirectory.Start(null, Uid.parseHex("00000000000000a1"), 1_000, "machine", false, false);
         try (NodeDataDirectory data = NodeDataDirectory.open(folder, start)) {
             PictureStore store = PictureStore.inDataFolder(data.path());
             store.put(vase);
