@@ -13,6 +13,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.TableView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
+import org.gavel.desktop.screens.ledger.DoubtDialog;
 import org.gavel.desktop.screens.ledger.EventSettingsDialog;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
@@ -202,11 +203,11 @@ class DeskTest {
         robot.eraseText(6);
         studio.awaitText("#paper-bids", "does not beat €60.00 by Ada (4)");
         studio.press(Ids.yes("paper-bids"));
-        studio.awaitText("#paper-bids-doubts", "Paddle 9 has neither a name nor a bid");
+        studio.awaitText("#" + DoubtDialog.ID, "Paddle 9 has neither a name nor a bid");
         robot.type(KeyCode.ESCAPE);
         studio.awaitText("#paper-bids", "does not beat €60.00 by Ada (4)");
         studio.press(Ids.yes("paper-bids"));
-        studio.press(Ids.yes("paper-bids-doubts"));
+        studio.press(Ids.yes(DoubtDialog.ID));
 
         studio.awaitText("#" + Ids.Sale.RESULTS, "€15 to Ada (5)");
         assertThat(studio.answer(house.ledger()).bills())

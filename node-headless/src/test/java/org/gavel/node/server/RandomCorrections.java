@@ -2,7 +2,6 @@ package org.gavel.node.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,12 +11,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.gavel.node.catalogue.lots.LotsFile;
+import org.gavel.node.catalogue.lots.LotsFileException;
 import org.gavel.node.client.NextBidder;
 import org.gavel.node.client.prompts.PaperBids;
+import org.gavel.node.client.prompts.PaperSheet;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.sale.WinnersClaim;
 import org.gavel.protocol.client.ClosingTerms;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
@@ -223,20 +226,29 @@ final class RandomCorrections {
     }
 
     private WinnersClaim claimOn(ResultRow row) {
-        return Optional.ofNullable(termsOf(row)).flatMap(ClosingTerms::claim).orElse(WinnersClaim.NONE);
+        return Optional.ofNullable(termsOf(row))
+                .flatMap(ClosingTerms::claim)
+                .filter(claim -> claim.isBoughtAtOnce()
+                        || !evening.blocked.contains(lotOf(row).highBidder().paddle()))
+                .orElse(WinnersClaim.NONE);
     }
 
     /** Checks the first thing that happens to a lot after its close. The line has been accepted. */
     private void checkAgainstTheClose(ResultRow before, int paddle, long cents) {
         ResultRow after = present(before);
+        LotInfo lot = lotOf(before);
+        long minimumCents = lot.bids() == 0
+                ? lot.priceCents()
+                : termsOf(before)
+                        .prices()
+                        .standingAt(lot.priceCents(), Uid.NOBODY)
+                        .minimumCents();
+        boolean isRefused = cents < minimumCents || isPartnerOfHighBidder(before, paddle);
         if (!before.isSold()) {
             assertThat(after.isSold())
-                    .as("a paper bid buys an unsold lot from its reserve and its last price upwards")
-                    .isEqualTo(cents
-                            >= Math.max(
-                                    termsOf(before).prices().reserveCents(),
-                                    lotOf(before).priceCents()));
-        } else if (claimOn(before).isBoughtAtOnce() || cents <= before.priceCents()) {
+                    .as("a paper bid buys an unsold lot from its reserve and its minimum bid upwards")
+                    .isEqualTo(!isRefused && cents >= termsOf(before).prices().reserveCents());
+        } else if (claimOn(before).isBoughtAtOnce() || isRefused) {
             assertThat(describe(after))
                     .as("a late or low paper bid changes nothing")
                     .isEqualTo(describe(before));
@@ -249,6 +261,13 @@ final class RandomCorrections {
             assertThat(after.buyer().paddles()).as("a higher paper bid wins").contains(paddle);
             assertThat(after.priceCents()).isEqualTo(cents);
         }
+    }
+
+    private boolean isPartnerOfHighBidder(ResultRow row, int paddle) {
+        int leader = lotOf(row).highBidder().paddle();
+        return leader != paddle
+                && evening.ledger().guests(leader).stream()
+                        .anyMatch(bill -> bill.paddles().contains(paddle));
     }
 
     /** Enters a sale's file again, usually with one more line, which may win or lose. */
@@ -299,20 +318,26 @@ final class RandomCorrections {
         return row.address() + (row.isSold() ? " to " + row.buyer().paddles() + " for " + row.priceCents() : " unsold");
     }
 
+    private static PaperSheet parse(String sheet) {
+        try {
+            return LotsFile.parseBids(sheet, "", AmountNotation.TERMINAL);
+        } catch (LotsFileException e) {
+            throw new AssertionError(e);
+        }
+    }
+
     /** Does what {@code correct --paper} does, and returns false if the file has a mistake. */
     private boolean enterSheet(String saleId, String newLine) {
         String sheet = sheets.getOrDefault(saleId, "") + newLine;
         evening.tell("paper for", saleId, sheet.lines().toList());
         Ledger ledger = evening.ledger();
         PaperBids paper =
-                PaperBids.read(sheet, ledger, evening.await(evening.house.sale(saleId)), AmountNotation.TERMINAL);
+                new PaperBids(parse(sheet), ledger, evening.await(evening.house.sale(saleId)), AmountNotation.TERMINAL);
         paper.lines().forEach(line -> evening.tell("  ", line.sentence()));
         if (!paper.with(PaperBids.Effect.MISTAKE).isEmpty()) {
             return false;
         }
-        List<Change> changes = new ArrayList<>(paper.changes());
-        changes.addAll(paper.losingBids(ledger));
-        evening.await(evening.house.recordAll(changes, PaperBids.REASON));
+        evening.await(evening.house.recordAll(paper.changes(), PaperBids.REASON));
         sheets.put(saleId, sheet);
         return true;
     }

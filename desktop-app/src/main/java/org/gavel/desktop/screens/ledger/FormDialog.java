@@ -107,6 +107,14 @@ public final class FormDialog {
         return note;
     }
 
+    /** Adds a button that leaves the dialog open. */
+    public void button(String name, String text, Runnable action) {
+        Button button = new Button(text);
+        button.setId(id + "-" + name);
+        button.setOnAction(event -> action.run());
+        content.getChildren().add(button);
+    }
+
     /** Puts the last two fields side by side. */
     public void pairLastTwo() {
         List<Node> last = content.getChildren()

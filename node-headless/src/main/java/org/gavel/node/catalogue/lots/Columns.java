@@ -44,6 +44,7 @@ final class Columns {
             Meaning.BUY_NOW,
             Meaning.FIXED_PRICE,
             Meaning.PADDLE,
+            Meaning.BID,
             Meaning.NAME);
 
     /** These words make a limit one for each guest. */
@@ -145,6 +146,8 @@ final class Columns {
                 settleValue();
                 settleCategory();
                 askAboutUnknownAmounts();
+            } else if (kind == ListKind.BIDS) {
+                completeBids();
             } else {
                 completeGuests();
             }
@@ -194,7 +197,7 @@ final class Columns {
 
     /** A column gives the currency if its header and a cell say so, or if an unknown one holds nothing else. */
     private void settleCurrency() {
-        for (Column column : kind == ListKind.LOTS ? free() : List.<Column>of()) {
+        for (Column column : kind == ListKind.GUESTS ? List.<Column>of() : free()) {
             List<String> cells = rows.stream()
                     .map(row -> row.cell(column.index()).text())
                     .filter(text -> !text.isEmpty())
@@ -238,6 +241,16 @@ final class Columns {
         } else if (!second.content().isEmpty()) {
             runnersUp.put(meaning, second);
         }
+    }
+
+    /** All three columns hold numbers, so only a header can give them another order than the documented one. */
+    private void completeBids() {
+        List<Meaning> wanted = kind.meanings();
+        if (header.firstRow() == 0 && all.size() >= wanted.size()) {
+            assigned.clear();
+            IntStream.range(0, wanted.size()).forEach(i -> assigned.put(wanted.get(i), all.get(i)));
+        }
+        wanted.stream().filter(meaning -> !has(meaning)).findFirst().ifPresent(meaning -> askFor(meaning, free()));
     }
 
     /** Settles by content what the headers of a list of lots leave open. */

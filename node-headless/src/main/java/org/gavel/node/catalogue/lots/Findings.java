@@ -144,6 +144,10 @@ final class Findings {
                 "row " + row.number() + ", " + columns.name(meaning) + ": " + what));
     }
 
+    List<Mistake> mistakes() {
+        return mistakes;
+    }
+
     void skip(Row row) {
         String text = row.cells().stream()
                 .filter(cell -> !cell.isEmpty())

@@ -25,7 +25,7 @@ final class ListCurrency {
         this.columns = columns;
         this.findings = findings;
         Row header = new Row(columns.header().lastRow(), List.of());
-        for (Meaning meaning : Meaning.OF_LOTS) {
+        for (Meaning meaning : columns.kind().meanings()) {
             if (columns.has(meaning) && (meaning.isAmount() || meaning == Meaning.VALUE)) {
                 String name = columns.name(meaning);
                 namedInHeader(name).forEach(named -> add(header, meaning, name, named));

@@ -5,7 +5,8 @@ import java.util.List;
 /** Says what a list is about, and so which columns it can have. */
 enum ListKind {
     LOTS("columns.txt", Meaning.OF_LOTS, "lot, title, start price, reserve"),
-    GUESTS("guests.txt", Meaning.OF_GUESTS, "paddle, name");
+    GUESTS("guests.txt", Meaning.OF_GUESTS, "paddle, name"),
+    BIDS("bids.txt", BidRows.COLUMNS, "lot, paddle, bid");
 
     private final Vocabulary vocabulary;
     private final List<Meaning> meanings;

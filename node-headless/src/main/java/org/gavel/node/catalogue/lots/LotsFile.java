@@ -13,10 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.lots.workbook.Workbook;
 import org.gavel.node.catalogue.lots.workbook.WorkbookException;
+import org.gavel.node.client.prompts.PaperSheet;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.money.AmountNotation;
 
-/** Reads a list of lots or guests in the format in which its organiser saved it. */
+/** Reads a list of lots, guests or paper bids in the format in which its organiser saved it. */
 public final class LotsFile {
     /** The limit is generous because a workbook may contain pictures. */
     static final long FILE_BYTES_MAX = 64L << 20;
@@ -64,8 +66,9 @@ public final class LotsFile {
      * The table that holds the list, with the meanings of its columns.
      *
      * @param name names the file and its sheet
+     * @param typed the lines from which the table was made, or null if it was saved as a table
      */
-    private record Found(String name, Columns columns, Reading reading) {}
+    private record Found(String name, Columns columns, Reading reading, TypedLines typed) {}
 
     private LotsFile() {}
 
@@ -90,6 +93,34 @@ public final class LotsFile {
         return new GuestRows(found.columns()).list(found.name(), found.reading());
     }
 
+    /**
+     * Reads paper bids. Mistakes in single lines are part of the result.
+     *
+     * @param currency the sale's currency
+     * @throws LotsFileException if the file or its header cannot be read
+     */
+    public static PaperSheet readBids(Path file, String currency, AmountNotation notation) throws LotsFileException {
+        return bids(find(file, Hints.NONE.with(Advice.FILE), ListKind.BIDS), currency, notation);
+    }
+
+    /** Reads paper bids that were typed or pasted, in the same way as those of a file. */
+    public static PaperSheet parseBids(String text, String currency, AmountNotation notation) throws LotsFileException {
+        String name = "the text";
+        try {
+            Found found = inText(new TextTable(text), name, Hints.NONE.with(Advice.FILE), ListKind.BIDS);
+            return bids(checked(found), currency, notation);
+        } catch (IOException e) {
+            throw new LotsFileException(name + " cannot be read (" + e.getMessage() + ")", e);
+        }
+    }
+
+    private static PaperSheet bids(Found found, String currency, AmountNotation notation) {
+        BidRows rows = new BidRows(found.columns(), currency);
+        return found.typed() == null
+                ? rows.ofTable(found.reading())
+                : rows.ofTyped(found.typed(), found.reading(), notation);
+    }
+
     private static Found find(Path file, Hints hints, ListKind kind) throws LotsFileException {
         String name = SystemText.name(file);
         try {
@@ -100,20 +131,10 @@ public final class LotsFile {
                 throw new LotsFileException(name + " is " + (Files.size(file) >> 20) + " MB, but the limit is "
                         + (FILE_BYTES_MAX >> 20) + " MB; save the list without pictures");
             }
-            Found found =
-                    Workbook.isWorkbook(file) ? inWorkbook(file, name, hints, kind) : inText(file, name, hints, kind);
-            if (found.columns().rows().isEmpty()) {
-                throw new LotsFileException(
-                        found.name()
-                                + (found.columns().header().firstRow() == 0
-                                        ? " is empty"
-                                        : " has nothing below its header row"),
-                        found.reading());
-            }
-            if (!found.columns().questions().isEmpty()) {
-                throw new LotsFileException(found.name(), found.columns().questions(), found.reading());
-            }
-            return found;
+            return checked(
+                    Workbook.isWorkbook(file)
+                            ? inWorkbook(file, name, hints, kind)
+                            : inText(new TextTable(file, hints.encoding(), hints.advice()), name, hints, kind));
         } catch (WorkbookException e) {
             throw new LotsFileException(name + " " + e.getMessage(), e);
         } catch (IOException | IllegalArgumentException e) {
@@ -124,16 +145,43 @@ public final class LotsFile {
         }
     }
 
+    /** Refuses a table that is empty or leaves a question. Typed lines without a header are judged one by one. */
+    private static Found checked(Found found) throws LotsFileException {
+        Columns columns = found.columns();
+        if (found.typed() != null && columns.header().firstRow() == 0) {
+            return found;
+        }
+        if (columns.rows().isEmpty()) {
+            throw new LotsFileException(
+                    found.name()
+                            + (columns.header().firstRow() == 0 ? " is empty" : " has nothing below its header row"),
+                    found.reading());
+        }
+        if (!columns.questions().isEmpty()) {
+            throw new LotsFileException(found.name(), columns.questions(), found.reading());
+        }
+        return found;
+    }
+
     /** Picks the separator that gives the best header, or else the most regular rows. */
-    private static Found inText(Path file, String name, Hints hints, ListKind kind) throws IOException {
-        TextTable text = new TextTable(file, hints.encoding(), hints.advice());
+    private static Found inText(TextTable text, String name, Hints hints, ListKind kind) throws IOException {
         Columns best = text.readings().stream()
                 .map(table -> new Columns(table, kind, hints.columns(), hints.advice()))
                 .max(Comparator.comparingInt(
                                 (Columns columns) -> columns.header().score())
                         .thenComparingLong(columns -> columns.table().regularRows()))
                 .orElseThrow();
-        return new Found(name, best, best.reading(List.of(), text.decoding()));
+        if (kind == ListKind.BIDS
+                && (best.header().score() == 0 || best.header().names().size() == 1)) {
+            return inTyped(text, name);
+        }
+        return new Found(name, best, best.reading(List.of(), text.decoding()), null);
+    }
+
+    private static Found inTyped(TextTable text, String name) {
+        TypedLines typed = TypedLines.of(text.text());
+        Columns columns = new Columns(typed.table(), ListKind.BIDS, Map.of(), Advice.FILE);
+        return new Found(name, columns, columns.reading(List.of(), text.decoding()), typed);
     }
 
     /** Picks the sheet that is most clearly a list, and asks if another is as clearly one. */
@@ -169,7 +217,7 @@ public final class LotsFile {
                     List.of());
             throw new LotsFileException(name, List.of(question), reading);
         }
-        return new Found(name + ", sheet '" + reading.sheet() + "'", best, reading);
+        return new Found(name + ", sheet '" + reading.sheet() + "'", best, reading, null);
     }
 
     /** Says how clearly a sheet is the wanted kind of list. */

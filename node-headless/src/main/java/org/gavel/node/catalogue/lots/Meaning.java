@@ -21,6 +21,8 @@ public enum Meaning {
     CATEGORY,
     CURRENCY,
     PADDLE,
+    /** The amount of a paper bid. */
+    BID,
     NAME,
     FIRST_NAME,
     LAST_NAME,
@@ -83,6 +85,11 @@ public enum Meaning {
 
     /** Returns true for a price. A stated value is none: it decides nothing about a row, and may be in words. */
     boolean isAmount() {
-        return this == START_PRICE || this == STEP || this == RESERVE || this == BUY_NOW || this == FIXED_PRICE;
+        return this == START_PRICE
+                || this == STEP
+                || this == RESERVE
+                || this == BUY_NOW
+                || this == FIXED_PRICE
+                || this == BID;
     }
 }

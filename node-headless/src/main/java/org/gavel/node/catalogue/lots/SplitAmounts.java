@@ -22,7 +22,9 @@ final class SplitAmounts {
     /** Records a mistake for each amount that appears to be split. */
     static void report(Columns columns, Findings findings) {
         if (columns.table().separator() == ',') {
-            Meaning.OF_LOTS.stream().filter(Meaning::isAmount).forEach(meaning -> report(columns, findings, meaning));
+            columns.kind().meanings().stream()
+                    .filter(Meaning::isAmount)
+                    .forEach(meaning -> report(columns, findings, meaning));
         }
     }
 

@@ -67,6 +67,12 @@ final class TextTable {
         }
     }
 
+    /** Takes a text that was typed or pasted. */
+    TextTable(String typed) throws IOException {
+        text = withoutPadding(new BufferedReader(new StringReader(typed)));
+        decoding = Decoding.NONE;
+    }
+
     /** Shrinks each empty row to its line break, which keeps the numbers of the rows, and drops those at the end. */
     private static String withoutPadding(BufferedReader in) throws IOException {
         StringBuilder text = new StringBuilder();
@@ -82,6 +88,10 @@ final class TextTable {
             }
         }
         return text.toString();
+    }
+
+    String text() {
+        return text;
     }
 
     Decoding decoding() {

@@ -36,7 +36,7 @@ final class RecordedBids {
 
     static Optional<Change.PaperBid> asBid(Change change) {
         if (change instanceof Change.Correction it && it.buyer() != null && it.priceCents() != null) {
-            return Optional.of(new Change.PaperBid(it.hammer(), it.buyer(), it.priceCents()));
+            return Optional.of(new Change.PaperBid(it.hammer(), it.buyer(), it.priceCents(), 0));
         }
         return change instanceof Change.PaperBid bid ? Optional.of(bid) : Optional.empty();
     }

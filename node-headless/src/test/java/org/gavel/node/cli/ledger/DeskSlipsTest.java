@@ -139,11 +139,12 @@ class DeskSlipsTest {
     @Test
     void shouldGiveATieToTheMaximumAndTheLotToAHigherPaperBid() throws IOException {
         desk.run("guests 6 Ed Roth");
-        enterOnPaper(0, "2 6 200");
+        assertThat(enterOnPaper(USAGE, "2 6 200")).contains("ten times");
+        desk.run("correct fair-1 --paper @paper.txt --yes");
         assertThat(result("2")).contains("\"paddle\":5", "\"priceCents\":20000");
 
-        enterOnPaper(0, "2 6 201");
-        assertThat(result("2")).contains("\"paddle\":6", "\"priceCents\":20100");
+        enterOnPaper(0, "2 6 220");
+        assertThat(result("2")).contains("\"paddle\":6", "\"priceCents\":22000");
     }
 
     @Test

@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.gavel.node.client.prompts.Doubt;
+import org.gavel.node.client.prompts.DoubtKind;
 import org.gavel.node.client.prompts.PaperBids;
+import org.gavel.node.client.prompts.PaperSheet;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SaleWord;
@@ -45,7 +48,15 @@ class AfterTheCloseTest {
     }
 
     private static PaperBids paper(SaleInfo sale) {
-        return PaperBids.read("1 8 150", ledger(sale), sale, AmountNotation.TERMINAL);
+        PaperSheet sheet = new PaperSheet(List.of(new PaperSheet.Bid(1, "1", 8, 150_00)), List.of(), List.of());
+        return new PaperBids(sheet, ledger(sale), sale, AmountNotation.TERMINAL);
+    }
+
+    private static List<String> doubtsAboutTerms(PaperBids bids) {
+        return bids.assess(AmountNotation.TERMINAL).doubts().stream()
+                .filter(doubt -> doubt.kind() == DoubtKind.UNKNOWN_TERMS)
+                .map(Doubt::sentence)
+                .toList();
     }
 
     @Test
@@ -53,15 +64,14 @@ class AfterTheCloseTest {
         PaperBids bids = paper(seenBy(SaleOnPaper.CLERK, sold(RuleSet.CURRENT, "")));
 
         assertThat(bids.lines().get(0).sentence()).endsWith("the maximum of paddle 7, who now pays 155.00");
-        assertThat(bids.mayUndersell()).isFalse();
+        assertThat(bids.assess(AmountNotation.TERMINAL).doubts()).isEmpty();
     }
 
     @Test
     void shouldAskIfAnEarlierVersionHasSoldTheLot() throws MalformedException {
         PaperBids bids = paper(seenBy(SaleOnPaper.CLERK, sold(RuleSet.FORMAT_19, "")));
 
-        assertThat(bids.mayUndersell()).isTrue();
-        assertThat(bids.doubts()).anyMatch(doubt -> doubt.contains("an earlier version has not kept"));
+        assertThat(doubtsAboutTerms(bids)).anyMatch(doubt -> doubt.contains("an earlier version has not kept"));
     }
 
     @Test
@@ -69,13 +79,14 @@ class AfterTheCloseTest {
         SaleInfo seen = seenBy(STRANGER, sold(RuleSet.CURRENT, ""));
 
         assertThat(seen.secrets().closingTerms()).isEmpty();
-        assertThat(paper(seen).mayUndersell()).isTrue();
+        assertThat(doubtsAboutTerms(paper(seen))).anyMatch(doubt -> doubt.contains("only the sale's clerks can know"));
     }
 
     @ParameterizedTest
     @CsvSource({
         "FORMAT_19, ₫, 375",
         "FORMAT_21, ₫, 400",
+        "FORMAT_22, ₫, 400",
         "FORMAT_19, ¥, 400",
         "FORMAT_19, JPY, 400",
         "FORMAT_21, €, 375"

@@ -3,13 +3,16 @@ package org.gavel.protocol.auction;
 import java.util.Optional;
 
 /**
- * A bid, maximum or buy-now on an open lot. A sale and its replay both decide it here, so that they cannot differ.
+ * A bid, maximum or buy-now on an open lot. A sale, its replay and the desk all decide it here, so that they cannot
+ * differ.
  *
+ * @param maximumCents the high bidder's maximum, or 0
  * @param partnerInLead the high bidder's paddle if that is another paddle of this bidder's bill, and otherwise 0
  * @param isBelowAsking see {@link SaleWord#belowAsking}
  */
 public record LotBid(
-        LotState lot,
+        Standing standing,
+        long maximumCents,
         PriceRules prices,
         Participant bidder,
         BidKind kind,
@@ -19,10 +22,10 @@ public record LotBid(
     /** Returns the reason for rejecting the amount, or an empty result. */
     public Optional<Reason> check() {
         Optional<Reason> fault = isBelowAsking
-                ? prices.checkBelowAsking(lot.standing(), bidder.uid(), amountCents)
-                : prices.check(kind, lot.standing(), bidder.uid(), amountCents);
+                ? prices.checkBelowAsking(standing, bidder.uid(), amountCents)
+                : prices.check(kind, standing, bidder.uid(), amountCents);
         // All participants see a rejected plain bid, so its fate must not depend on the secret maximum.
-        boolean isNeedless = kind == BidKind.BID || kind == BidKind.MAXIMUM && amountCents <= lot.maximumCents();
+        boolean isNeedless = kind == BidKind.BID || kind == BidKind.MAXIMUM && amountCents <= maximumCents;
         return fault.isEmpty() && partnerInLead != 0 && isNeedless
                 ? Optional.of(ReasonCode.SAME_BILL_WINNING.with(partnerInLead))
                 : fault;
@@ -36,7 +39,7 @@ public record LotBid(
     /** Returns the effect of a command that {@link #check} allows. */
     public BidEffect effect() {
         return takesOver()
-                ? prices.takeOver(lot.standing(), bidder, amountCents)
-                : prices.place(kind, lot.standing(), lot.maximumCents(), bidder, amountCents);
+                ? prices.takeOver(standing, bidder, amountCents)
+                : prices.place(kind, standing, maximumCents, bidder, amountCents);
     }
 }

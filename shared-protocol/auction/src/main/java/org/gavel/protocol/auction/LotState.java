@@ -111,9 +111,9 @@ public record LotState(
                 : Undone.of(Undone.Kind.BID, bidders.of(standing.leader()), standing.priceCents());
     }
 
-    /** Returns the price at which a clerk's accept sells this lot: the high bidder's maximum, up to the reserve. */
-    public long acceptCents() {
-        return Math.max(standing.priceCents(), Math.min(maximumCents, lot.reserveCents()));
+    /** Returns the price at which a clerk's accept sells this lot. */
+    public long acceptCents(SaleTerms terms) {
+        return PriceRules.of(lot, terms).acceptCents(standing.priceCents(), maximumCents);
     }
 
     private Lead lead() {

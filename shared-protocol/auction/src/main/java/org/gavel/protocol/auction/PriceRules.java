@@ -179,8 +179,23 @@ public record PriceRules(long reserveCents, long buyNowCents, long incrementCent
                 : raised(standing, standing.leader(), standing.leaderName(), priceCents);
     }
 
+    /** Returns the price at which a clerk sells below the reserve: the high bidder's maximum, up to the reserve. */
+    public long acceptCents(long priceCents, long maximumCents) {
+        return Math.max(priceCents, Math.min(maximumCents, reserveCents));
+    }
+
+    /** Returns the standing of a lot of which only the high bid is known. */
+    public Standing standingAt(long priceCents, Uid bidder) {
+        return raised(Standing.NONE, bidder, "", priceCents);
+    }
+
+    /** Returns true if the lot would be sold at this standing. */
+    public boolean isReserveMet(Standing standing) {
+        return standing.bids() > 0 && standing.priceCents() >= reserveCents;
+    }
+
     /** Returns what a maximum bids against the best bid of a rival. */
-    public long reply(long rivalCents, long maximumCents) {
+    private long reply(long rivalCents, long maximumCents) {
         return atLeastReserve(Math.min(maximumCents, rivalCents + incrementAbove(rivalCents)), maximumCents);
     }
 

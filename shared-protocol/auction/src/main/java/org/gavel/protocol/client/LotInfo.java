@@ -13,6 +13,7 @@ import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Bidder;
 
 /**
  * One lot of a sale, as it is shown to users. Amounts are in cents.
@@ -61,6 +62,11 @@ public record LotInfo(
             return standing.bids() > 0
                     ? new HighBidder(standing.leader().toString(), standing.leaderName(), paddle)
                     : new HighBidder(null, null, paddle);
+        }
+
+        /** Returns this high bidder as the ledger knows the bidders of a sale. */
+        public Bidder in(String saleId) {
+            return new Bidder(saleId, Uid.parseHex(id), paddle, name == null ? "" : name);
         }
 
         public boolean isNobody() {

@@ -11,11 +11,13 @@ import java.util.stream.Stream;
 import org.gavel.protocol.auction.FlatFields;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.Steps;
 import org.gavel.protocol.auction.sale.SaleSnapshot;
 import org.gavel.protocol.auction.state.AuctionSnapshot;
 import org.gavel.protocol.client.view.LotInfoCache;
@@ -36,6 +38,7 @@ import org.gavel.protocol.seal.Operators;
  * @param plannedCloseMs the closing time of a sale that has not begun, in ms since 1970; or null. See {@link #closing}.
  * @param terms the terms with which the sale was created, or null if this record does not come from a cluster
  * @param rules the version of the rules under which the sale runs or has ended
+ * @param increments by lot number, for the lots that take no more bids and have an increment of their own
  */
 @JsonAdapter(FlatFields.Adapter.class)
 @FlatFields("saleId title way state seq timeMs front premiumPermille currency clerks you lots bidders deskClosed"
@@ -55,6 +58,7 @@ public record SaleInfo(
         Long plannedCloseMs,
         @JsonAdapter(NotInJson.class) SaleTerms terms,
         @JsonAdapter(NotInJson.class) RuleSet rules,
+        @JsonAdapter(NotInJson.class) Map<String, Long> increments,
         @JsonAdapter(NotInJson.class) Secrets secrets) {
     /**
      * How far a sale has come.
@@ -88,6 +92,7 @@ public record SaleInfo(
 
     public SaleInfo {
         rules = rules == null ? RuleSet.CURRENT : rules;
+        increments = increments == null ? Map.of() : increments;
         secrets = secrets == null ? Secrets.NONE : secrets;
     }
 
@@ -134,16 +139,24 @@ public record SaleInfo(
                 phase == SalePhase.PREPARED && sale.closesAtMs() != 0 ? sale.closesAtMs() : null,
                 terms,
                 sale.rules(),
+                increments(sale, isFinished),
                 new Secrets(
-                        isClerk ? acceptPrices(sale) : Map.of(),
+                        isClerk ? acceptPrices(sale, terms) : Map.of(),
                         isStaff ? ClosingTerms.of(sale, terms, isFinished) : Map.of(),
                         isClerk ? sale.lots().stream().map(LotState::lot).toList() : List.of()));
     }
 
-    private static Map<String, Long> acceptPrices(SaleSnapshot sale) {
+    private static Map<String, Long> increments(SaleSnapshot sale, boolean isFinished) {
         return sale.lots().stream()
-                .filter(lot -> lot.acceptCents() > lot.standing().priceCents())
-                .collect(Collectors.toUnmodifiableMap(lot -> lot.lot().number(), LotState::acceptCents));
+                .filter(lot -> (isFinished || lot.phase().isOver()) && lot.lot().incrementCents() > 0)
+                .map(LotState::lot)
+                .collect(Collectors.toUnmodifiableMap(SaleLot::number, SaleLot::incrementCents));
+    }
+
+    private static Map<String, Long> acceptPrices(SaleSnapshot sale, SaleTerms terms) {
+        return sale.lots().stream()
+                .filter(lot -> lot.acceptCents(terms) > lot.standing().priceCents())
+                .collect(Collectors.toUnmodifiableMap(lot -> lot.lot().number(), lot -> lot.acceptCents(terms)));
     }
 
     /**
@@ -154,6 +167,24 @@ public record SaleInfo(
     public SaleInfo withGuestNames(Map<Integer, String> guests) {
         return with(
                 position, lots.stream().map(lot -> lot.withGuestNames(guests)).toList());
+    }
+
+    /** Returns this sale for display, with the buyers and prices that the desk has corrected. */
+    public SaleInfo withResults(PresentResults results) {
+        return results.changed().isEmpty()
+                ? this
+                : with(
+                        position,
+                        lots.stream().map(lot -> results.applyTo(lot, you)).toList());
+    }
+
+    /** Returns true if a lot has ended or been bought, so that the desk may have corrected it. */
+    public boolean mayBeCorrected() {
+        return phase == SalePhase.FINISHED
+                || lots.stream()
+                        .anyMatch(lot -> lot.isSold()
+                                || lot.hasFixedPrice()
+                                        && !lot.fixedPrice().asBought().isEmpty());
     }
 
     /** Returns true if the bidders with these two IDs are partners, whose bills the desk has merged. */
@@ -189,6 +220,7 @@ public record SaleInfo(
                 plannedCloseMs,
                 terms,
                 rules,
+                increments,
                 secrets);
     }
 
@@ -214,6 +246,19 @@ public record SaleInfo(
     public SaleLot listed(String number) {
         String key = SaleLot.key(number);
         return secrets.listed.stream().filter(one -> one.isKey(key)).findFirst().orElse(null);
+    }
+
+    /** Returns the price rules of a lot that has closed. They lack the reserve for a reader who may not see it. */
+    public PriceRules closingPrices(LotInfo lot) {
+        ClosingTerms known = secrets.closingTerms.get(lot.lot());
+        return known != null
+                ? known.prices()
+                : new PriceRules(
+                        0,
+                        0,
+                        increments.getOrDefault(lot.lot(), 0L),
+                        terms == null ? Steps.USUAL : terms.steps(),
+                        !takesMaximums());
     }
 
     /** Returns true if this client is a clerk of the sale. */

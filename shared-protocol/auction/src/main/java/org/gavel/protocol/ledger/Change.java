@@ -36,8 +36,12 @@ public sealed interface Change {
         }
     }
 
-    /** Keeps a paper bid that has not won on record for {@link SecondChances}. It changes no bill. */
-    record PaperBid(Hammer hammer, Bidder bidder, long cents) implements Change {
+    /**
+     * Keeps a paper bid that has not won on record for {@link SecondChances}. It changes no bill.
+     *
+     * @param behindCents a lower bid that the rules did not let this one outbid, and behind which it ranks; or 0
+     */
+    record PaperBid(Hammer hammer, Bidder bidder, long cents, long behindCents) implements Change {
         @Override
         public List<Bidder> bidders() {
             return List.of(bidder);

@@ -66,7 +66,9 @@ public final class EntryJson {
                     "bidder",
                     toJson(it.bidder()),
                     "cents",
-                    it.cents());
+                    it.cents(),
+                    "behindCents",
+                    it.behindCents() == 0 ? null : it.behindCents());
         } else if (change instanceof Change.Naming it) {
             return Json.object(
                     "kind",
@@ -154,9 +156,10 @@ public final class EntryJson {
                     case "void" -> new Change.Voiding(hammer(only(json, "kind", "hammer")));
                     case "paper-bid" ->
                         new Change.PaperBid(
-                                hammer(only(json, "kind", "hammer", "bidder", "cents")),
+                                hammer(only(json, "kind", "hammer", "bidder", "cents", "behindCents")),
                                 bidder(json, "bidder"),
-                                number(json, "cents", 0, Money.AMOUNT_CENTS_MAX));
+                                number(json, "cents", 0, Money.AMOUNT_CENTS_MAX),
+                                json.has("behindCents") ? number(json, "behindCents", 1, Money.AMOUNT_CENTS_MAX) : 0);
                     case "naming" ->
                         new Change.Naming(
                                 some(only(json, "kind", "names").list("names", NAMES_MAX, EntryJson::newName)));

@@ -20,7 +20,7 @@ public record Hammer(String saleId, String lot, long count, Uid buyer, long pric
     }
 
     /** Returns the hammer that an entry about this row names. */
-    static Hammer of(ResultRow row) {
+    public static Hammer of(ResultRow row) {
         return row.hammer() == null ? unsold(row.saleId(), row.lot()) : row.hammer();
     }
 

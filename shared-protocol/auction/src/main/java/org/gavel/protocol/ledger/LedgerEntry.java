@@ -24,7 +24,7 @@ public record LedgerEntry(int number, Uid by, String byName, long atMs, String r
     }
 
     /** Returns the entries that have an effect: those that are neither reversed nor a reversal. */
-    static List<LedgerEntry> inEffect(List<LedgerEntry> entries) {
+    public static List<LedgerEntry> inEffect(List<LedgerEntry> entries) {
         Set<Integer> reversed = reversed(entries);
         return entries.stream()
                 .filter(one -> !(one.change instanceof Change.Reversal) && !reversed.contains(one.number))

@@ -3,7 +3,9 @@ package org.gavel.protocol.ledger;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +28,9 @@ public final class SecondChances {
     /** Of two bids of one amount, the one with the better claim comes first. */
     private final List<Offer> bids = new ArrayList<>();
 
+    /** See {@link Change.PaperBid#behindCents}. */
+    private final Map<Offer, Long> behindCents = new IdentityHashMap<>();
+
     private final Set<String> declinedBills = new HashSet<>();
 
     /** The last buyer with the present price, even if the sale is voided, or null if the lot was never sold. */
@@ -47,12 +52,23 @@ public final class SecondChances {
      * @param lines the history of that lot, oldest first; without it, the ledger knows only its two best bids
      */
     public static SecondChances of(Ledger ledger, ResultRow row, List<HistoryLine> lines) {
+        return new SecondChances(ledger).rank(row, lines);
+    }
+
+    /** Computes the ranking of a passed lot, whose high bidder would pay what a clerk's accept would have asked. */
+    public static SecondChances ofPassedLot(
+            Ledger ledger, ResultRow row, List<HistoryLine> lines, SaleResult.Bid accepted) {
         SecondChances chances = new SecondChances(ledger);
-        ResultRow own = chances.people.row(row.saleId(), row.lot());
-        chances.addBidsOfSale(own, lines);
+        chances.bids.add(chances.offer(accepted.bidder(), accepted.priceCents()));
+        return chances.rank(row, lines);
+    }
+
+    private SecondChances rank(ResultRow row, List<HistoryLine> lines) {
+        ResultRow own = people.row(row.saleId(), row.lot());
+        addBidsOfSale(own, lines);
         Hammer hammer = Hammer.of(own);
-        LedgerEntry.inEffect(ledger.entries()).forEach(entry -> chances.follow(entry.change(), hammer));
-        return chances;
+        LedgerEntry.inEffect(bills.entries()).forEach(entry -> follow(entry.change(), hammer));
+        return this;
     }
 
     /** Returns the bidders who can still get the lot, the best one first. */
@@ -62,7 +78,8 @@ public final class SecondChances {
             passed.add(billOf(buyer));
         }
         List<Offer> ranking = new ArrayList<>(bids);
-        ranking.sort(Comparator.comparingLong(Offer::cents).reversed());
+        ranking.sort(Comparator.comparingLong((Offer bid) -> behindCents.getOrDefault(bid, bid.cents()))
+                .reversed());
         ranking.removeIf(bid -> isBlocked(bid) || !passed.add(billOf(bid)));
         return List.copyOf(ranking);
     }
@@ -102,7 +119,11 @@ public final class SecondChances {
 
     private void follow(Change change, Hammer hammer) {
         if (change instanceof Change.PaperBid it && it.hammer().equals(hammer)) {
-            bids.add(offer(it.bidder(), it.cents()));
+            Offer bid = offer(it.bidder(), it.cents());
+            bids.add(bid);
+            if (it.behindCents() > 0) {
+                behindCents.put(bid, it.behindCents());
+            }
         } else if (change instanceof Change.Voiding it && it.hammer().equals(hammer)) {
             isVoided = true;
         } else if (change instanceof Change.Correction it && it.hammer().equals(hammer)) {

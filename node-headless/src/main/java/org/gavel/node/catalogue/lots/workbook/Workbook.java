@@ -30,7 +30,9 @@ public record Workbook(List<Sheet> sheets, List<String> names, List<String> note
 
     /** Returns whether the file is a workbook of any format, as opposed to text. */
     public static boolean isWorkbook(Path file) throws IOException {
-        return List.of(ZIP_SIGNATURE, COMPOUND_FILE_SIGNATURE).contains(signature(file));
+        // A pipe can be read only once, so its first bytes must be left to the reader of text.
+        return Files.isRegularFile(file)
+                && List.of(ZIP_SIGNATURE, COMPOUND_FILE_SIGNATURE).contains(signature(file));
     }
 
     private static String signature(Path file) throws IOException {

@@ -107,7 +107,8 @@ final class LotReplay {
         }
         int leader = people.getOrDefault(lot.standing().leader(), Person.NOBODY).paddle();
         LotBid bid = new LotBid(
-                lot,
+                lot.standing(),
+                lot.maximumCents(),
                 pricesAt(command.seq()),
                 new Participant(sender.id(), sender.name(), 0, sender.paddle()),
                 command.kind() == Kind.MAXIMUM ? BidKind.MAXIMUM : BidKind.BID,

@@ -136,7 +136,7 @@ public final class Sale {
     }
 
     public void endMaximums(Uid bidder) {
-        bidding.endMaximums(bidder);
+        bidding.endMaximums(bidder, rules);
     }
 
     public void amend(Amendments amendments) {
@@ -183,7 +183,7 @@ public final class Sale {
     }
 
     public List<Uid> maximumHolders() {
-        return bidding.maximumHolders();
+        return bidding.maximumHolders(rules);
     }
 
     public boolean lacks(Amendments amendments) {

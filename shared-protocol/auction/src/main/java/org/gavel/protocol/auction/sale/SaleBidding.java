@@ -107,7 +107,8 @@ final class SaleBidding {
 
     private LotBid bidOf(LotState lot, Participant bidder, SaleWord word, SaleContext sale) {
         return new LotBid(
-                lot,
+                lot.standing(),
+                lot.maximumCents(),
                 PriceRules.of(lot.lot(), sale.terms()),
                 bidder,
                 word.bidKind(),
@@ -158,16 +159,17 @@ final class SaleBidding {
 
     // ---------------------------------------------------------------- Maximums
 
-    List<Uid> maximumHolders() {
+    List<Uid> maximumHolders(RuleSet rules) {
         return lots.all().stream()
                 .flatMap(lot -> lot.phase() == LotPhase.SOLD
-                        ? lot.maximumHolders()
+                        ? Stream.concat(lot.maximumHolders(), rostrum.claimant(lot, rules).stream())
                         : Stream.concat(lot.maximumHolders(), recorder.maximumSetters(lot)))
                 .distinct()
                 .toList();
     }
 
-    void endMaximums(Uid bidder) {
+    void endMaximums(Uid bidder, RuleSet rules) {
+        rostrum.endClaims(bidder, rules);
         lots.all().stream()
                 .filter(lot -> lot.phase() != LotPhase.SOLD)
                 .forEach(lot -> recorder.onMaximumEnded(lot.lot().number(), bidder));

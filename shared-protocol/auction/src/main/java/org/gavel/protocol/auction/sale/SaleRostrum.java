@@ -61,6 +61,21 @@ final class SaleRostrum {
                 .collect(Collectors.toUnmodifiableMap(key -> key, claims::get));
     }
 
+    /** Returns the winner of a sold lot, if the sale keeps a maximum of that winner which a block would end. */
+    Optional<Uid> claimant(LotState lot, RuleSet rules) {
+        boolean hasMaximum =
+                claims.getOrDefault(lot.lot().key(), WinnersClaim.NONE).maximumCents() > 0;
+        return hasMaximum && rules.includes(RuleSet.FORMAT_22)
+                ? Optional.of(lot.standing().leader())
+                : Optional.empty();
+    }
+
+    void endClaims(Uid bidder, RuleSet rules) {
+        lots.in(LotPhase.SOLD)
+                .filter(lot -> claimant(lot, rules).filter(bidder::equals).isPresent())
+                .forEach(lot -> claims.put(lot.lot().key(), WinnersClaim.NONE));
+    }
+
     void restore(SaleSnapshot snapshot) {
         front = snapshot.front();
         claims.clear();
@@ -229,11 +244,12 @@ final class SaleRostrum {
         if (!rules.includes(RuleSet.FORMAT_8)) {
             return end(lot.withEnd(timeMs), true, true, rules);
         }
-        if (expectedCents != 0 && expectedCents != lot.acceptCents()) {
+        long priceCents = lot.acceptCents(terms);
+        if (expectedCents != 0 && expectedCents != priceCents) {
             return CommandResult.rejected(
                     ReasonCode.ACCEPT_PRICE_CHANGED, lot.lot().number());
         }
-        Standing lifted = PriceRules.of(lot.lot(), terms).liftedTo(lot.standing(), lot.acceptCents());
+        Standing lifted = PriceRules.of(lot.lot(), terms).liftedTo(lot.standing(), priceCents);
         recorder.onLifted(lot, lifted);
         return end(totals.countBids(lot, lot.withStanding(lifted.withEnd(timeMs))), true, true, rules);
     }

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import java.util.List;
 import java.util.Map;
 import org.gavel.protocol.auction.Bidders;
+import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SaleLot;
@@ -61,7 +62,7 @@ public record SaleSnapshot(
                 deskClosed,
                 lots.stream()
                         .map(lot -> lot.settled()
-                                .withoutMaximums()
+                                .withMaximum(keepsMaximum(lot) ? lot.maximumCents() : 0)
                                 .withLot(lot.lot().asRecord(rules)))
                         .toList(),
                 rules.includes(RuleSet.FORMAT_21) ? rules : RuleSet.FORMAT_7,
@@ -69,6 +70,11 @@ public record SaleSnapshot(
                 0,
                 Map.of(),
                 claims);
+    }
+
+    /** The desk may still sell a passed lot, at the price that a clerk's accept would have given. */
+    private boolean keepsMaximum(LotState lot) {
+        return lot.phase() == LotPhase.PASSED && rules.includes(RuleSet.FORMAT_22);
     }
 
     public JsonObject toJson() {

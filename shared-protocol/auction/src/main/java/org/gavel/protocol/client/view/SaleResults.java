@@ -36,13 +36,7 @@ public final class SaleResults {
             if (!lot.isOpen() || lot.bids() == 0) {
                 return lot(id, lot);
             }
-            Bid high = new Bid(
-                    bidder(
-                            id,
-                            lot.highBidder().id(),
-                            lot.highBidder().paddle(),
-                            lot.highBidder().name()),
-                    lot.priceCents());
+            Bid high = new Bid(lot.highBidder().in(id), lot.priceCents());
             return Lot.of(lot.lot(), lot.title(), orEmpty(lot.seller()), State.OPEN, "", null, high, 0);
         });
     }
@@ -121,13 +115,7 @@ public final class SaleResults {
         String seller = orEmpty(lot.seller());
         if (lot.isSold()) {
             LotInfo.Bid second = lot.runnerUp();
-            Bid winner = new Bid(
-                    bidder(
-                            saleId,
-                            lot.highBidder().id(),
-                            lot.highBidder().paddle(),
-                            lot.highBidder().name()),
-                    lot.priceCents());
+            Bid winner = new Bid(lot.highBidder().in(saleId), lot.priceCents());
             Bid runnerUp = second == null
                     ? null
                     : new Bid(bidder(saleId, second.bidder(), second.paddle(), second.name()), second.amountCents());

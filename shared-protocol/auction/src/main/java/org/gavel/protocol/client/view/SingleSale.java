@@ -1,6 +1,7 @@
 package org.gavel.protocol.client.view;
 
 import java.util.List;
+import java.util.Map;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.RuleSet;
 import org.gavel.protocol.auction.SalePhase;
@@ -51,6 +52,7 @@ public final class SingleSale {
                 null,
                 terms == null ? null : saleTerms(terms),
                 RuleSet.CURRENT,
+                Map.of(),
                 SaleInfo.Secrets.NONE);
     }
 

@@ -1,0 +1,235 @@
+package org.gavel.node.client.prompts;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.gavel.node.client.prompts.ClosedLot.Position;
+import org.gavel.node.client.prompts.PaperBids.Effect;
+import org.gavel.node.client.prompts.PaperBids.Line;
+import org.gavel.protocol.auction.Reason;
+import org.gavel.protocol.auction.ReasonCode;
+import org.gavel.protocol.ledger.Bidder;
+import org.gavel.protocol.ledger.Change;
+import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.ledger.Hammer;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.protocol.ledger.SecondChances;
+import org.gavel.protocol.money.AmountNotation;
+import org.gavel.protocol.notation.Sellers;
+
+/** Places the paper bids for one lot in their order, and says what becomes of each. */
+final class PaperContest {
+    /**
+     * One line of the sheet.
+     *
+     * @param label names the bidder
+     * @param isRecorded true if the line has been entered before
+     */
+    record Bid(int line, Bidder bidder, String label, long cents, boolean isRecorded) {}
+
+    /** @param refusal the line that says why the bid was not placed, or null */
+    private record Step(Bid bid, Position after, boolean isLeading, Line refusal) {
+        boolean sells() {
+            return refusal == null && after.isSold();
+        }
+    }
+
+    private final Ledger ledger;
+    private final ClosedLot lot;
+    private final ResultRow row;
+    private final AmountNotation notation;
+    private final List<Bid> bids;
+    private final List<Step> steps;
+
+    PaperContest(Ledger ledger, ClosedLot lot, List<Bid> bids, AmountNotation notation) {
+        this.ledger = ledger;
+        this.lot = lot;
+        this.bids = bids;
+        this.notation = notation;
+        row = lot.row();
+        List<Bid> fresh = bids.stream().filter(bid -> !bid.isRecorded).toList();
+        List<Step> alone = fresh.isEmpty() ? List.of() : place(fresh);
+        steps = fresh.size() == bids.size() || alone.stream().noneMatch(Step::sells)
+                ? alone
+                : place(Stream.concat(recordedRivals(), fresh.stream()).toList());
+    }
+
+    /** Returns the lines on record whose bidders could still get the lot. */
+    private Stream<Bid> recordedRivals() {
+        List<SecondChances.Offer> ranking =
+                SecondChances.of(ledger, row, List.of()).ranking();
+        return bids.stream()
+                .filter(bid -> bid.isRecorded
+                        && ranking.stream()
+                                .anyMatch(offer ->
+                                        offer.cents() == bid.cents && lot.isSamePerson(offer.bidder(), bid.bidder)));
+    }
+
+    private List<Step> place(List<Bid> inOrder) {
+        List<Step> done = new ArrayList<>();
+        Position position = lot.present();
+        Bid lastPlaced = null;
+        for (Bid bid : inOrder) {
+            Line refusal = refusal(bid, position, lastPlaced).orElse(null);
+            if (refusal == null) {
+                position = lot.after(position, bid.bidder, bid.cents);
+                lastPlaced = bid;
+            }
+            done.add(new Step(
+                    bid, position, refusal == null && lot.isSamePerson(position.leader(), bid.bidder), refusal));
+        }
+        return done;
+    }
+
+    /** A bid that could never have been placed is not noted for a second chance. */
+    private Optional<Line> refusal(Bid bid, Position position, Bid lastPlaced) {
+        if (Sellers.isGuest(row.seller(), nameOf(bid.bidder), bid.bidder.paddle())) {
+            return Optional.of(line(bid, Effect.LOSES, "does not count, because that is the lot's seller", null));
+        }
+        if (bid.cents < lot.startCents()) {
+            return Optional.of(line(bid, Effect.LOSES, "is below the start price of " + money(lot.startCents()), null));
+        }
+        if (lot.isBoughtAtOnce() && bid.cents > row.priceCents()) {
+            return Optional.of(loses(
+                    bid, "comes too late, because " + row.buyer().label() + " bought the lot at its buy-now price"));
+        }
+        return lot.refusal(position, bid.bidder, bid.cents).map(reason -> refused(bid, reason, position, lastPlaced));
+    }
+
+    private String nameOf(Bidder bidder) {
+        return ledger.unmerged().guest(bidder).map(Guest::name).orElse(bidder.name());
+    }
+
+    private Line refused(Bid bid, Reason reason, Position position, Bid lastPlaced) {
+        long priceCents = position.standing().priceCents();
+        if (bid.cents > priceCents) {
+            String why = reason.code().equals(ReasonCode.SAME_BILL_WINNING.code())
+                    ? "does not count, because it shares a bill with the high bidder"
+                    : "is less than an increment above " + money(priceCents) + "; the minimum bid was "
+                            + money(position.standing().minimumCents());
+            return line(bid, Effect.LOSES, why, new Change.PaperBid(Hammer.of(row), bid.bidder, bid.cents, priceCents));
+        }
+        if (row.isSold() && bid.cents <= row.priceCents()) {
+            return loses(
+                    bid,
+                    "does not beat " + money(row.priceCents()) + " by "
+                            + row.buyer().label());
+        }
+        return loses(
+                bid,
+                "does not beat "
+                        + (lastPlaced == null ? "the highest bid of " + money(priceCents) : "line " + lastPlaced.line));
+    }
+
+    /** Returns what becomes of each line. */
+    Stream<Line> lines() {
+        return bids.stream().map(bid -> steps.stream()
+                .filter(step -> step.bid == bid)
+                .findFirst()
+                .map(this::outcome)
+                .filter(line -> !bid.isRecorded || line.effect() == Effect.WINS)
+                .orElseGet(() -> repeated(bid)));
+    }
+
+    private Line outcome(Step step) {
+        Bid bid = step.bid;
+        if (step.refusal != null) {
+            return step.refusal;
+        }
+        if (!step.after.isSold()) {
+            return loses(bid, "is below the reserve");
+        }
+        if (!step.isLeading) {
+            String holder = ledger.guest(step.after.leader()).map(Guest::label).orElse("the high bidder");
+            return loses(
+                    bid,
+                    "does not beat the maximum of " + holder
+                            + (step == last().orElseThrow()
+                                    ? ", who now pays "
+                                            + money(step.after.standing().priceCents())
+                                    : ""));
+        }
+        Step win = last(true).orElseThrow();
+        return step == win
+                ? line(
+                        bid,
+                        Effect.WINS,
+                        row.isSold() ? "wins instead of " + row.buyer().label() : "wins",
+                        null)
+                : loses(bid, "does not beat line " + win.bid.line);
+    }
+
+    private Line repeated(Bid bid) {
+        boolean isHigher = !row.isSold() || bid.cents > row.priceCents();
+        return line(
+                bid,
+                Effect.REPEATED,
+                "was entered before, and changes nothing"
+                        + (isHigher ? "; if it should win, correct that lot by itself" : ""),
+                null);
+    }
+
+    private Line loses(Bid bid, String why) {
+        return line(bid, Effect.LOSES, why, new Change.PaperBid(Hammer.of(row), bid.bidder, bid.cents, 0));
+    }
+
+    private Line line(Bid bid, Effect effect, String predicate, Change.PaperBid note) {
+        return new Line(
+                bid.line,
+                effect,
+                "lot " + row.lot() + " " + row.title() + ": " + money(bid.cents) + " by " + bid.label + " " + predicate,
+                note);
+    }
+
+    private Optional<Step> last() {
+        return steps.stream().filter(Step::sells).reduce((earlier, later) -> later);
+    }
+
+    private Optional<Step> last(boolean isLeading) {
+        return steps.stream()
+                .filter(step -> step.sells() && step.isLeading == isLeading)
+                .reduce((earlier, later) -> later);
+    }
+
+    /** Returns the corrections. A maximum's last answer is kept even if it is then outbid, because it is a bid too. */
+    Stream<Change> changes() {
+        List<Step> kept =
+                Stream.concat(last(false).stream(), last(true).stream()).toList();
+        return steps.stream().filter(kept::contains).map(this::correction);
+    }
+
+    /** Returns the correction that gives the lot's new result, if it has one. */
+    Optional<Change> result() {
+        return last().map(this::correction);
+    }
+
+    private Change correction(Step step) {
+        return new Change.Correction(
+                Hammer.of(row),
+                step.isLeading || !row.isSold() ? step.after.leader() : null,
+                step.after.standing().priceCents(),
+                false);
+    }
+
+    /** Returns the doubts that only a paper bid has, and not every correction. */
+    Stream<Doubt> doubts() {
+        return last(true).stream()
+                .map(Step::bid)
+                .flatMap(bid -> Stream.concat(lot.doubtAboutClaim(bid.cents).stream(), doubtAboutOwnBid(bid).stream()));
+    }
+
+    private Optional<Doubt> doubtAboutOwnBid(Bid bid) {
+        return lot.isHeldByWinner() && ledger.guest(bid.bidder).equals(Optional.of(row.buyer()))
+                ? Optional.of(new Doubt(
+                        DoubtKind.OWN_BID,
+                        "Lot " + row.lot() + " already belongs to "
+                                + row.buyer().label() + ", who would bid against their own price."))
+                : Optional.empty();
+    }
+
+    private String money(long cents) {
+        return notation.billed(cents, row.currency());
+    }
+}
