@@ -150,6 +150,23 @@ class EarlierDataFolderTest {
                 .isEqualTo(5_000);
     }
 
+    /**
+     * Four nodes were killed with a silent sale finished and a live one running. On paper, 50.01 had taken a lot from
+     * 50.00, and a maximum had answered a bid. Another maximum of 400.00 had stayed below its reserve.
+     */
+    @Test
+    void shouldKeepTheResultsOfEarlierPaperBids() throws IOException {
+        resumeEvent("ca3e866a");
+
+        assertPrintsAsBefore("ca3e866a", "sale late-2", "results", "checkout", "ledger");
+
+        run("correct", "fair-1/2", "--runner-up", "--yes");
+        assertThat(run("sale", "fair-1").stream().skip(1).map(lot -> lot.get("priceCents")
+                        .getAsLong()))
+                .as("that version has not kept the maximum of a passed lot")
+                .containsExactly(50_01L, 200_00L, 35_00L);
+    }
+
     /** A hosted event was stopped with a paid auction, and two silent sales that shared three of its four nodes. */
     @Test
     void shouldMoveTwoRunningSalesToTheComputersFirstNode() throws IOException {

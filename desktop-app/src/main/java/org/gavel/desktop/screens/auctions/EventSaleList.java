@@ -21,6 +21,7 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.SaleControls;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.protocol.client.PresentResults;
 import org.gavel.protocol.ledger.Amount;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
@@ -76,7 +77,12 @@ final class EventSaleList extends VBox {
             amount.ifPresent(amounts::add);
             EventSaleRow row = rows.computeIfAbsent(sale.id(), id -> new EventSaleRow(id, controls, desk.readOnly()));
             row.show(
-                    sale, amount, photos.firstOf(sale), mostPhotos, desk.clock().now());
+                    sale,
+                    PresentResults.of(source.ledger(), sale.id()),
+                    amount,
+                    photos.firstOf(sale),
+                    mostPhotos,
+                    desk.clock().now());
             shown.add(row);
         }
         if (!list.getChildren().equals(shown)) {

@@ -25,6 +25,7 @@ import org.gavel.node.text.ClosingSentences;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.PresentResults;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.text.Plurals;
@@ -62,13 +63,19 @@ final class EventSaleRow extends HBox {
         widthProperty().addListener((property, was, now) -> Visibility.show(getWidth() >= PHOTOS_FROM_PX, thumbnails));
     }
 
-    void show(SaleSummary sale, Optional<Amount> sum, List<Photo> photos, int mostPhotos, ZonedDateTime now) {
+    void show(
+            SaleSummary sale,
+            PresentResults results,
+            Optional<Amount> sum,
+            List<Photo> photos,
+            int mostPhotos,
+            ZonedDateTime now) {
         SaleStep wanted = SaleStep.of(sale);
         step = readOnly && wanted.isDue() ? SaleStep.OPEN : wanted;
         thumbnails.show(photos, mostPhotos);
         title.setText(ReadingOrder.leftToRight(sale.title()));
         progress.setText(sale.details()
-                .map(info -> LotText.capitalised(info.way().word()) + " · " + progress(info))
+                .map(info -> LotText.capitalised(info.way().word()) + " · " + progress(info.withResults(results)))
                 .orElse("Waiting for the computers that have its lots"));
         state.setText(wanted == SaleStep.END ? "No lots are left" : state(sale, now));
         BiddingStyles.set(

@@ -21,6 +21,13 @@ public final class LotText {
 
     private LotText() {}
 
+    /** Returns a lot's phase, or "corrected" or "voided" if the desk has changed its result. */
+    public static String state(SaleModel sale, LotInfo lot) {
+        return sale.correction(lot)
+                .map(now -> now.isSold() ? "corrected" : "voided")
+                .orElse(lot.phase().word());
+    }
+
     /** Returns "going once" or "going twice", or an empty string before the clerk's first call. */
     public static String calls(LotInfo lot) {
         return !lot.isOpen() || lot.timing().calls() == 0

@@ -6,16 +6,21 @@ import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.text.Plurals;
 
-/** Adds up the lots of a sale. */
-public record LotTotals(SaleInfo info) {
-    /** Returns a summary such as "12 of 48 lots sold for 560.00 at the hammer", which leaves out corrections. */
+/**
+ * Adds up the lots of a sale.
+ *
+ * @param isCorrected true if the lots have results that the desk has changed
+ */
+public record LotTotals(SaleInfo info, boolean isCorrected) {
+    /** Returns a summary such as "12 of 48 lots sold for 560.00 at the hammer". */
     public String soldSummary() {
         long sold = info.lots().stream()
                 .filter(lot -> lot.isSold() || lot.soldCents() > 0)
                 .count();
         long soldCents = info.lots().stream().mapToLong(LotInfo::soldCents).sum();
+        String basis = isCorrected ? " after corrections" : " at the hammer";
         return sold + " of " + Plurals.count(info.lots().size(), "lot") + " sold"
-                + (sold == 0 ? "" : " for " + new MoneyFormat(info.currency()).format(soldCents) + " at the hammer");
+                + (sold == 0 ? "" : " for " + new MoneyFormat(info.currency()).format(soldCents) + basis);
     }
 
     /** Returns the number of purchases, and of bids on lots that are open or sold. */

@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Badge;
@@ -45,29 +44,27 @@ public final class LotViews {
                         false),
                 price(sale, lot),
                 clock,
-                sale.correction(lot)
-                        .map(now -> now.isSold() ? Badge.SOLD : Badge.NOT_SOLD)
-                        .orElseGet(() -> row.mine().badgeOr(badge(row))),
+                row.mine().badgeOr(badge(row)),
                 sale.correction(lot).map(now -> corrected(sale, now)).orElseGet(() -> status(sale, row)),
-                listing(row, clock));
+                listing(sale, row, clock));
         return sale.isOutOfReach() ? item.outOfReach() : item;
     }
 
     private static ItemView.Price price(SaleModel sale, LotInfo lot) {
         MoneyFormat money = sale.money();
         if (lot.hasFixedPrice()) {
-            String stock = lot.fixedPrice().describe();
+            String stock = lot.fixedPrice().describe() + (sale.isCorrected(lot) ? " (corrected)" : "");
             return new ItemView.Price("Fixed price", money.format(lot.priceCents()), 0, "", stock, false);
         }
-        Optional<Long> corrected = sale.correction(lot)
+        boolean isCorrected = sale.correction(lot)
                 .filter(ResultRow::isSold)
                 .filter(now ->
                         now.hammer() == null || now.priceCents() != now.hammer().priceCents())
-                .map(ResultRow::priceCents);
+                .isPresent();
         String caption = ItemView.Price.captionOf(lot.bids(), !lot.isOpen(), Boolean.FALSE.equals(lot.reserveMet()));
         return new ItemView.Price(
-                corrected.isPresent() ? "Corrected price" : lot.isSold() ? "Hammer price" : caption,
-                money.format(corrected.orElse(lot.priceCents())),
+                isCorrected ? "Corrected price" : lot.isSold() ? "Hammer price" : caption,
+                money.format(lot.priceCents()),
                 lot.bids(),
                 lot.amounts().buyNowCents() == null
                         ? ""
@@ -76,11 +73,10 @@ public final class LotViews {
                 lot.isCountPartial());
     }
 
-    private static ItemView.Listing listing(LotRow row, ItemView.Clock clock) {
+    private static ItemView.Listing listing(SaleModel sale, LotRow row, ItemView.Clock clock) {
         LotInfo lot = row.lot();
-        String state = clock.leftMs() >= 0
-                ? Durations.clock(clock.leftMs())
-                : isWaiting(lot) ? "" : lot.phase().word();
+        String state =
+                clock.leftMs() >= 0 ? Durations.clock(clock.leftMs()) : isWaiting(lot) ? "" : LotText.state(sale, lot);
         String style = lot.isOpen() ? "open" : clock.section() == ItemView.Section.UPCOMING ? "to-come" : "over";
         String category = Categories.orEmpty(lot.category());
         return new ItemView.Listing(
@@ -194,7 +190,7 @@ public final class LotViews {
 
     private static String closedWhy(SaleModel sale, LotRow row) {
         LotInfo lot = row.lot();
-        if (lot.phase().isOver() && sale.correction(lot).isPresent()) {
+        if (sale.correction(lot).isPresent()) {
             return "Bidding on lot " + lot.lot() + " has ended.";
         }
         String name = "Lot " + lot.lot();

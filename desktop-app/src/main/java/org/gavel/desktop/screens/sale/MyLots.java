@@ -32,7 +32,7 @@ public record MyLots(
     }
 
     /** Returns a summary such as "Winning 2 for 45.00 · outbid on 1", or an empty string. */
-    String summary(MoneyFormat money) {
+    String summary(MoneyFormat money, boolean isCorrected) {
         List<String> parts = new ArrayList<>();
         if (leading > 0) {
             parts.add("winning " + leading + " for " + money.format(leadingCents));
@@ -41,7 +41,8 @@ public record MyLots(
             parts.add("outbid on " + outbid);
         }
         if (won > 0) {
-            parts.add("won " + won + ", to pay " + money.format(toPayCents) + " before any correction");
+            parts.add("won " + won + ", to pay " + money.format(toPayCents)
+                    + (isCorrected ? " after corrections" : " before any correction"));
         }
         return LotText.capitalised(String.join(" · ", parts));
     }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Mine;
@@ -19,6 +18,7 @@ import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.PresentResults;
 import org.gavel.protocol.client.ReportedOutcome;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Amount;
@@ -50,7 +50,7 @@ public final class SaleModel {
     private long receivedMs;
     private List<LotRow> rows = List.of();
     private Map<Integer, String> guests = Map.of();
-    private Map<String, ResultRow> corrections = Map.of();
+    private PresentResults corrections = PresentResults.UNCHANGED;
     private boolean clockStopped;
     private boolean outOfReach;
     private long version;
@@ -148,11 +148,7 @@ public final class SaleModel {
         List<LotRow> before = rows;
         info = now;
         receivedMs = nowMs;
-        List<LotRow> next = new ArrayList<>(now.lots().size());
-        for (int i = 0; i < now.lots().size(); i++) {
-            next.add(row(withAnswer(now.lots().get(i)), i < before.size() ? before.get(i) : null));
-        }
-        rows = List.copyOf(next);
+        refreshRows();
         if (!first && !single) {
             notifier.compareWith(before);
         }
@@ -180,7 +176,12 @@ public final class SaleModel {
     }
 
     private void refreshRows() {
-        rows = rows.stream().map(row -> row(row.lot(), row)).toList();
+        List<LotInfo> lots = isKnown() ? info.lots() : List.of();
+        List<LotRow> next = new ArrayList<>(lots.size());
+        for (int i = 0; i < lots.size(); i++) {
+            next.add(row(corrections.applyTo(withAnswer(lots.get(i)), me), i < rows.size() ? rows.get(i) : null));
+        }
+        rows = List.copyOf(next);
     }
 
     private LotRow row(LotInfo lot, LotRow before) {
@@ -311,7 +312,7 @@ public final class SaleModel {
         return info;
     }
 
-    /** Returns the rows in list order. */
+    /** Returns the rows in list order, with the results that the desk has corrected. */
     public List<LotRow> rows() {
         return rows;
     }
@@ -359,17 +360,31 @@ public final class SaleModel {
 
     /** Takes note of the lots whose result the ledger has changed. */
     public void corrections(Ledger ledger) {
-        Map<String, ResultRow> changed = ledger.rows().stream()
-                .filter(row -> row.saleId().equals(info.saleId()))
-                .filter(ResultRow::isChangedSinceClose)
-                .collect(Collectors.toMap(ResultRow::lot, row -> row, (one, other) -> other));
-        version += changed.equals(corrections) ? 0 : 1;
-        corrections = changed;
+        PresentResults now = PresentResults.of(ledger, info.saleId());
+        if (!now.equals(corrections)) {
+            version++;
+            corrections = now;
+            refreshRows();
+        }
     }
 
     /** Returns a lot's result if it differs from the one at its close. */
     public Optional<ResultRow> correction(LotInfo lot) {
-        return lot.phase().isOver() ? Optional.ofNullable(corrections.get(lot.lot())) : Optional.empty();
+        return corrections.changed().containsKey(lot.lot())
+                ? corrections.correctionOf(info.lot(lot.lot()))
+                : Optional.empty();
+    }
+
+    /** Returns true if the desk is known to have changed one of the sale's results. */
+    public boolean isCorrected() {
+        return !corrections.changed().isEmpty();
+    }
+
+    /** Returns true if the desk has changed this lot's result, or one of its purchases. */
+    public boolean isCorrected(LotInfo lot) {
+        return lot.hasFixedPrice()
+                ? corrections.isCorrected(lot)
+                : correction(lot).isPresent();
     }
 
     /** Returns the names of the paddles that were handed out in the event, as far as they are known. */
@@ -428,12 +443,12 @@ public final class SaleModel {
 
     /** Returns the user's totals in words, or an empty string. */
     public String ownSummary() {
-        String summary = MyLots.of(this).summary(money());
+        String summary = MyLots.of(this).summary(money(), isCorrected());
         return outOfReach && !summary.isEmpty() ? "At last contact: " + summary : summary;
     }
 
     public LotTotals totals() {
-        return new LotTotals(info);
+        return new LotTotals(info.withResults(corrections), isCorrected());
     }
 
     public BidderNames names() {

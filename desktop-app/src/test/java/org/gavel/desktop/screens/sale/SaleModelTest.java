@@ -8,12 +8,15 @@ import java.util.Map;
 import org.gavel.desktop.model.preferences.StoredLines;
 import org.gavel.desktop.screens.bidform.ItemView;
 import org.gavel.desktop.screens.bidform.Mine;
+import org.gavel.desktop.testing.FakeLedger;
 import org.gavel.desktop.testing.SampleSale;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.ReportedOutcome;
+import org.gavel.protocol.client.view.SaleResults;
+import org.gavel.protocol.ledger.Guest;
 import org.junit.jupiter.api.Test;
 
 class SaleModelTest {
@@ -30,6 +33,22 @@ class SaleModelTest {
     }
 
     @Test
+    void shouldFollowTheDesksCorrectionsInRowsAndTotals() {
+        SampleSale lots = SampleSale.waiting("live", 2, SampleSale.NOA);
+        update(lots.open(1).bid(1, SampleSale.ME, 2_000).end(1, "sold"));
+        FakeLedger books = new FakeLedger(SaleResults.of(lots.info()));
+
+        sale.corrections(books.append(books.ledger().changes().correct("evening-1", "1", (Guest) null, 30_00L), ""));
+        assertThat(sale.ownSummary()).isEqualTo("Won 1, to pay 33.00 after corrections");
+        assertThat(sale.totals().soldSummary()).isEqualTo("1 of 2 lots sold for 30.00 after corrections");
+
+        sale.corrections(books.append(books.ledger().changes().voidSale("evening-1", "1"), ""));
+        assertThat(sale.row("1").mine()).isEqualTo(Mine.LOST);
+        assertThat(LotText.state(sale, sale.row("1").lot())).isEqualTo("voided");
+        assertThat(sale.totals().soldSummary()).isEqualTo("0 of 2 lots sold");
+    }
+
+    @Test
     void shouldNotifyOfBeingOutbidAndOfWinning() {
         SampleSale lots = SampleSale.waiting("live", 3, SampleSale.NOA);
         update(lots.open(1));
@@ -42,7 +61,7 @@ class SaleModelTest {
         update(lots.end(1, "sold"));
         assertThat(notifications())
                 .containsExactly("You won lot 1, Thing 1: Sold to you for 30.00 (33.00 with the premium)");
-        assertThat(MyLots.of(sale).summary(sale.money())).isEqualTo("Won 1, to pay 33.00 before any correction");
+        assertThat(MyLots.of(sale).summary(sale.money(), false)).isEqualTo("Won 1, to pay 33.00 before any correction");
     }
 
     @Test
@@ -90,7 +109,7 @@ class SaleModelTest {
         update(lots);
         update(lots.bid(2, SampleSale.NOA, 2_100).bid(4, SampleSale.NOA, 2_100));
         assertThat(notifications()).containsExactly("Outbid on 2 lots: 2, 4");
-        assertThat(MyLots.of(sale).summary(sale.money())).isEqualTo("Winning 3 for 60.00 · outbid on 2");
+        assertThat(MyLots.of(sale).summary(sale.money(), false)).isEqualTo("Winning 3 for 60.00 · outbid on 2");
     }
 
     /** The user's bid and a higher one may both arrive between two updates. */

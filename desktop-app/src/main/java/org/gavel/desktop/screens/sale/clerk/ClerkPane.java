@@ -397,9 +397,8 @@ public final class ClerkPane extends HBox implements SaleTab {
                                 + sale.names().highBidderWithPaddle(front.lot());
         String reserve =
                 Boolean.FALSE.equals(front.lot().reserveMet()) && front.lot().isOpen() ? " · reserve not met" : "";
-        return (front.lot().isOpen() || front.lot().isSold()
-                        ? who
-                        : front.lot().phase().word())
+        return (front.lot().isOpen() || front.lot().isSold() ? who : LotText.state(sale, front.lot()))
+                + (front.lot().isSold() && sale.isCorrected(front.lot()) ? " · corrected" : "")
                 + reserve
                 + (calls.isEmpty() ? "" : " · " + calls);
     }

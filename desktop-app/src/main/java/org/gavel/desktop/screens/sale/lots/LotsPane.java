@@ -121,7 +121,8 @@ public final class LotsPane extends HBox implements SaleTab {
         chosenWasShown = row != null;
         Visibility.show(mayEdit(), add, edit);
         BiddingStyles.set(add, "button", sale.rows().isEmpty() ? "accent" : "plain");
-        edit.setDisable(row == null || row.lot().isSold());
+        edit.setDisable(
+                row == null || row.lot().isSold() || sale.correction(row.lot()).isPresent());
         browser.show(items(), chosen);
         card.setVisible(row != null);
         if (row != null) {

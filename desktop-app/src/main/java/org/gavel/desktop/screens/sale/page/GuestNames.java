@@ -4,7 +4,7 @@ import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.protocol.client.requests.RoomPaddles;
 
-/** Keeps a sale supplied, for the staff, with the paddles, names and corrections that other desks may enter. */
+/** Keeps a sale supplied with the corrections that other desks may enter, and for the staff with paddles and names. */
 final class GuestNames {
     private static final long PERIOD_MS = 15_000;
 
@@ -19,15 +19,17 @@ final class GuestNames {
     /** Fetches the ledger if it is time. If that fails, the sale keeps the names that it has until the next attempt. */
     void update(SaleModel sale) {
         long nowMs = desk.view().get().nowMs();
-        if ((sale.isClerk() || desk.event().isPresent()) && (sale != asked || nowMs - askedMs >= PERIOD_MS)) {
+        boolean isStaff = sale.isClerk() || desk.event().isPresent();
+        if ((isStaff || sale.isKnown() && sale.info().mayBeCorrected())
+                && (sale != asked || nowMs - askedMs >= PERIOD_MS)) {
             asked = sale;
             askedMs = nowMs;
             desk.house()
                     .ledger()
                     .thenAcceptAsync(
                             ledger -> {
-                                sale.guests(RoomPaddles.names(ledger));
-                                sale.corrections(ledger.unmerged());
+                                sale.guests(isStaff ? RoomPaddles.names(ledger) : sale.guestNames());
+                                sale.corrections(ledger);
                             },
                             desk.ui());
         }

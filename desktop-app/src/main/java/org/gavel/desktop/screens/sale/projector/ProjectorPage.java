@@ -103,7 +103,7 @@ record ProjectorPage(String caption, String bidderHeading, String priceHeading, 
                                 paddlesOnly
                                         ? words.text("paddle", "paddle", GuestLanguage.paddles(row.buyer()))
                                         : words.guest(row.buyer()),
-                                "",
+                                row.isChangedSinceClose() ? words.text("projector.corrected") : "",
                                 paddlesOnly ? "" : words.amounts().display(row.priceCents(), row.currency()),
                                 false,
                                 ""));

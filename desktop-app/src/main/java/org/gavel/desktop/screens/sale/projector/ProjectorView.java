@@ -4,13 +4,13 @@ import java.time.ZonedDateTime;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
-import org.gavel.desktop.screens.sale.LotRow;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.PresentResults;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Ledger;
 
@@ -49,7 +49,6 @@ record ProjectorView(
             long nowMs,
             ZonedDateTime localNow) {
         SaleInfo info = sale.info();
-        LotRow front = sale.currentLot();
         String event = ledger.title().isEmpty() ? info.title() : ledger.title();
         String saleName = event.equals(info.title()) ? "" : info.title() + " · ";
         if (ledger.isCancelled(info.saleId())) {
@@ -72,14 +71,17 @@ record ProjectorView(
         if (info.way() == SaleWay.SILENT) {
             return silent(words, event, sale, ProjectorPage.ofOpenLots(words, sale, saleName, nowMs), nowMs, localNow);
         }
-        if (front == null) {
+        if (info.inFront() == null) {
             return message(event, words.text("projector.soon"), "");
         }
-        return ofLot(words, paddlesOnly, sale, front.lot(), nowMs);
+        PresentResults results = PresentResults.of(ledger, info.saleId());
+        LotInfo lot = results.applyTo(info.inFront(), info.you());
+        String mark = results.correctionOf(info.inFront()).isPresent() ? " · " + words.text("projector.corrected") : "";
+        return ofLot(words, paddlesOnly, sale, lot, call(words, info, lot) + mark, nowMs);
     }
 
     private static ProjectorView ofLot(
-            GuestLanguage words, boolean paddlesOnly, SaleModel sale, LotInfo lot, long nowMs) {
+            GuestLanguage words, boolean paddlesOnly, SaleModel sale, LotInfo lot, String call, long nowMs) {
         long leftMs = sale.leftMs(lot, nowMs);
         String next = sale.upcomingLots().isEmpty()
                 ? ""
@@ -104,7 +106,7 @@ record ProjectorView(
                         : Objects.requireNonNullElse(lot.highBidder().name(), "")
                                 .strip(),
                 leftMs < 0 ? "" : new ProjectorClock(words).left(leftMs),
-                call(words, sale.info(), lot),
+                call,
                 next,
                 "",
                 ProjectorPage.NONE);

@@ -45,6 +45,7 @@ import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.view.SaleResults;
+import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.web.DirectoryPage;
 import org.gavel.protocol.web.EventField;
@@ -156,6 +157,12 @@ class ProjectorLanguagesTest {
             SaleInfo finished = sale("silent", "finished", number -> lot(number, "sold", 0, 0));
             FakeLedger books = new FakeLedger(SaleResults.of(finished));
             show.accept(finished, books.ledger());
+            show.accept(
+                    finished,
+                    books.append(books.ledger().changes().correct("fair-1", "1", (Guest) null, 1_300_00L), ""));
+            SaleInfo live = live("sold", 0);
+            FakeLedger desk = new FakeLedger(SaleResults.of(live));
+            show.accept(live, desk.append(desk.ledger().changes().voidSale("fair-1", "1"), ""));
             show.accept(finished, books.append(books.ledger().changes().cancel("fair-1"), ""));
         });
     }

@@ -78,6 +78,25 @@ class ProjectorWindowTest {
     }
 
     @Test
+    void shouldShowThePresentResultOfTheCurrentLotAndMarkIt() {
+        SampleSale lots = SampleSale.waiting("live", 2, SampleSale.ME)
+                .open(1)
+                .bid(1, SampleSale.NOA, 2_000)
+                .end(1, "sold");
+        see(lots);
+        FakeLedger books = new FakeLedger(SaleResults.of(lots.info()));
+        Ledger corrected = books.append(books.ledger().changes().correct("evening-1", "1", 4, "Mika", 30_00L), "");
+
+        ProjectorView moved = ProjectorView.of(ENGLISH, false, sale, corrected, 0, ManualClock.START);
+        assertThat(List.of(moved.paddle(), moved.name(), moved.price(), moved.call()))
+                .containsExactly("Paddle 4", "Mika", "30.00", "Sold · corrected");
+
+        Ledger voided = books.append(corrected.changes().voidSale("evening-1", "1"), "");
+        ProjectorView unsold = ProjectorView.of(ENGLISH, false, sale, voided, 0, ManualClock.START);
+        assertThat(List.of(unsold.paddle(), unsold.call())).containsExactly("", "Not sold · corrected");
+    }
+
+    @Test
     void shouldShowTheWinnersWithTheirCorrectionsAndNothingOfACancelledSale() {
         SampleSale lots = SampleSale.waiting("silent", 2, SampleSale.ME)
                 .open(1)
@@ -94,6 +113,7 @@ class ProjectorWindowTest {
         assertThat(end.page().lines())
                 .extracting(ProjectorPage.Line::bidder, ProjectorPage.Line::price)
                 .containsExactly(tuple("Mika (4)", "30.00"));
+        assertThat(end.page().lines().get(0).prefix()).isEqualTo("corrected");
 
         assertThat(ProjectorView.of(ENGLISH, true, sale, corrected, 0, ManualClock.START)
                         .page()
