@@ -100,7 +100,12 @@ public final class LotsFile {
      * @throws LotsFileException if the file or its header cannot be read
      */
     public static PaperSheet readBids(Path file, String currency, AmountNotation notation) throws LotsFileException {
-        return bids(find(file, Hints.NONE.with(Advice.FILE), ListKind.BIDS), currency, notation);
+        Found found = find(file, Hints.NONE.with(Advice.FILE), ListKind.BIDS);
+        PaperSheet sheet = bids(found, currency, notation);
+        if (sheet.bids().isEmpty() && sheet.mistakes().isEmpty()) {
+            throw new LotsFileException(found.name() + " has no bids; " + TypedLines.REMEDY);
+        }
+        return sheet;
     }
 
     /** Reads paper bids that were typed or pasted, in the same way as those of a file. */

@@ -59,6 +59,11 @@ class PaperSheetsTest {
     }
 
     @Test
+    void shouldRefuseAFileWithoutBids() {
+        assertThatThrownBy(() -> read("")).hasMessageContaining("has no bids");
+    }
+
+    @Test
     void shouldReadAWorkbook() throws Exception {
         Path file = folder.resolve("paper.xlsx");
         try (OutputStream out = Files.newOutputStream(file);
