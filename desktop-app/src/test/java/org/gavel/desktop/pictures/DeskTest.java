@@ -89,7 +89,7 @@ class DeskTest {
     }
 
     @Test
-    void shouldSayBesideABillThatOpenLotsAreNotOnIt() {
+    void shouldListTheOpenLotsThatAGuestIsWinningBesideTheBill() {
         serve("4");
         studio.awaitText("#checkout-balances", "€60");
         assertThat(TestWindow.call(() -> studio.shows("checkout-open-lots"))).isFalse();
@@ -99,8 +99,10 @@ class DeskTest {
                 .auctionId();
         studio.answer(house.say(late, SaleWord.lots(List.of(aLot("1", "Vase").build()))));
         studio.answer(house.say(late, SaleWord.begin()));
+        studio.answer(house.say(late, SaleWord.bid("1", 25_00, 4)));
         studio.passUntil("the note is shown", () -> studio.shows("checkout-open-lots"));
-        studio.awaitText("#checkout-open-lots", "Bidding is still open in 'Late'");
+        studio.awaitText("#checkout-open-lots", "provisional. The guest is winning lot 1 Vase at €25");
+        studio.awaitText("#checkout-balances", "To pay so far");
 
         studio.answer(house.say(late, SaleWord.closeLots("")));
         studio.passUntil("the note is gone", () -> !studio.shows("checkout-open-lots"));
@@ -115,13 +117,14 @@ class DeskTest {
         robot.push(KeyCode.ENTER);
         awaitOutcome("Recorded: merged the bill of paddle 5 into that of paddle 4.");
 
-        robot.push(KeyCode.F12).write("450", 0);
-        studio.awaitText("#checkout-part", "Only €75 is due");
-        robot.push(KeyCode.BACK_SPACE).push(KeyCode.ENTER);
+        robot.push(KeyCode.F12).write("450", 0).push(KeyCode.ENTER);
+        studio.awaitText("#entry-doubt", "owes €75.00, so €450.00 is €375.00 too much");
+        robot.push(KeyCode.ESCAPE);
+        robot.push(KeyCode.F12).write("45", 0).push(KeyCode.ENTER);
         awaitOutcome("Recorded: Ada (4, 5) paid €45.00 (cash).");
 
         robot.push(KeyCode.F9);
-        studio.awaitText("#entry-doubt", "Ada (4, 5) still owes €30.");
+        studio.awaitText("#entry-doubt", "Ada (4, 5) still owes €30.00.");
         robot.push(KeyCode.ENTER);
         assertThat(studio.answer(house.ledger()).rows()).noneMatch(ResultRow::collected);
 

@@ -28,8 +28,7 @@ import org.gavel.protocol.text.Names;
 
 /**
  * Parses the commands in {@link ClerkSyntax} for the terminal and the app. They are short, because a live sale leaves
- * little time for typing. A line that may have been meant in another way comes with a doubt, about which a person is
- * asked. It is not refused, because a script would run on without it.
+ * little time for typing. A line that may have been meant in another way comes with a doubt, which has to be confirmed.
  */
 public final class ClerkInput {
     private static final String BECAUSE = "because";

@@ -48,11 +48,11 @@ record Terminal(ProcessCluster cluster, Path folder, String user) {
         return execute(new Program(), command);
     }
 
-    /** Sends clerk commands as a script, all of which must be accepted. */
+    /** Sends clerk commands as a script that confirms every doubt, all of which must be accepted. */
     void clerk(String sale, String... commands) {
         Program program = new Program();
         program.input = String.join("\n", commands);
-        Output output = execute(program, "clerk " + sale);
+        Output output = execute(program, "clerk " + sale + " --yes");
         assertThat(output.exitCode())
                 .as("%s: %s", List.of(commands), output.err())
                 .isZero();

@@ -8,7 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import org.gavel.node.client.prompts.ClerkQuestion;
+import org.gavel.node.client.prompts.Assessment;
+import org.gavel.node.client.prompts.ClerkEntry;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.PlacedBid;
@@ -24,7 +25,8 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.session.SecretAmounts;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.money.Money;
+import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.money.AmountNotation;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -247,8 +249,8 @@ class MaximumBidsInClusterTest {
     }
 
     private static String question(SaleWord command, SaleInfo sale) {
-        return ClerkQuestion.before(command, sale, Map.of(), Money::format)
-                .map(ClerkQuestion::text)
-                .orElse("");
+        Assessment assessment =
+                new ClerkEntry(command, "", sale, Map.of(), Ledger.EMPTY).assess(AmountNotation.TERMINAL);
+        return assessment.isDoubtful() ? assessment.text() : "";
     }
 }

@@ -47,8 +47,8 @@ class RandomCurrenciesTest {
     private static final List<String> COMMANDS = List.of(
             "bid fair-1/1 ? --yes",
             "bid lamp-2 ? --yes",
-            "clerk fair-1 #1 5 ?",
-            "clerk fair-1 correct 3 price ?",
+            "clerk fair-1 #1 5 ? --yes",
+            "clerk fair-1 correct 3 price ? --yes",
             "event lot fair-1 --lot 2 --start-price ? --yes",
             "item add Mug --start-price ?",
             "item edit globe --start-price ? --reserve ?",

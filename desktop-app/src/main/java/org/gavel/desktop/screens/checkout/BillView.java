@@ -7,6 +7,7 @@ import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.BillItem;
 import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.ledger.Lead;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.text.Plurals;
 
@@ -14,8 +15,12 @@ import org.gavel.protocol.text.Plurals;
  * The words of one guest's bills.
  *
  * @param balances one for each currency
+ * @param leads names the open lots that the guest is winning, or is empty
  */
-record BillView(String guest, StyledText collection, List<Line> lines, List<Balance> balances) {
+record BillView(String guest, StyledText collection, List<Line> lines, List<Balance> balances, String leads) {
+    /** More would push the bill out of sight. The printed bill lists all. */
+    private static final int LEADS_SHOWN = 8;
+
     /** A lot, the premium or an extra charge. */
     record Line(String lot, String item, String sale, String amount) {}
 
@@ -40,7 +45,23 @@ record BillView(String guest, StyledText collection, List<Line> lines, List<Bala
                 guest.label(),
                 collection(ledger, bills),
                 lines,
-                bills.stream().map(bill -> balance(ledger, bill)).toList());
+                bills.stream().map(bill -> balance(ledger, bill)).toList(),
+                leads(ledger, ledger.leads(guest)));
+    }
+
+    private static String leads(Ledger ledger, List<Lead> leads) {
+        if (leads.isEmpty()) {
+            return "";
+        }
+        String first = leads.stream()
+                .limit(LEADS_SHOWN)
+                .map(lead -> (ledger.sale(lead.saleId()).single() ? "" : "lot " + lead.lot() + " ") + lead.title()
+                        + " at "
+                        + LedgerModel.money(lead.price().cents(), lead.price().currency()))
+                .collect(Collectors.joining(", "));
+        return "This bill is provisional. The guest is winning " + first
+                + (leads.size() > LEADS_SHOWN ? " and " + (leads.size() - LEADS_SHOWN) + " more" : "")
+                + ". A lot is billed when it closes.";
     }
 
     static String money(Bill bill, long cents) {
@@ -77,6 +98,11 @@ record BillView(String guest, StyledText collection, List<Line> lines, List<Bala
         }
         if (balanceCents < 0) {
             return new Balance("Refund due", detail, money(bill, -balanceCents), "bad");
+        }
+        if (!ledger.leads(bill.guest()).isEmpty() && !ledger.isIncomplete()) {
+            return balanceCents == 0
+                    ? new Balance("Paid so far", detail, "Provisional", "warning")
+                    : new Balance("To pay so far", detail, money(bill, balanceCents), "warning");
         }
         if (balanceCents == 0) {
             return new Balance("Paid", detail, money(bill, 0) + " due", "good");

@@ -194,7 +194,7 @@ public final class CheckoutScreen implements Screen {
         model = new CheckoutModel(
                 source,
                 () -> desk.readOnly() || paused,
-                (entry, then) -> DoubtDialog.confirm(desk, entry, then),
+                DoubtDialog.on(desk),
                 then -> desk.feeds().withClerkName(then),
                 this::refresh);
         dialogs = new CheckoutDialogs(desk, source, model);
@@ -450,9 +450,8 @@ public final class CheckoutScreen implements Screen {
         namesake.setText(ReadingOrder.leftToRight("Same name: "
                 + namesakes.stream().limit(NAMESAKES_MAX).map(Guest::label).collect(Collectors.joining(", "))
                 + ". If this is one person, press " + CheckoutKey.MERGE.keyName() + " to merge the bills."));
-        String stillOpen = source.ledger().openLotsNote().orElse("");
-        openLots.setText(ReadingOrder.leftToRight(stillOpen));
-        Visibility.show(!stillOpen.isEmpty(), openLots);
+        openLots.setText(ReadingOrder.leftToRight(shown.leads()));
+        Visibility.show(!shown.leads().isEmpty(), openLots);
         collected.setText(shown.collection().text());
         collected.getStyleClass().setAll("label", "chip", shown.collection().style());
         Visibility.show(!shown.collection().text().isEmpty(), collected);

@@ -14,6 +14,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.FileChooser;
+import org.gavel.desktop.screens.ledger.DoubtDialog;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.screens.sale.lists.EncodingChoice;
 import org.gavel.desktop.ui.Desk;
@@ -28,6 +29,7 @@ import org.gavel.node.catalogue.lots.LotsFile;
 import org.gavel.node.catalogue.lots.LotsFileException;
 import org.gavel.node.catalogue.lots.Meaning;
 import org.gavel.node.catalogue.lots.Reading;
+import org.gavel.node.client.prompts.GuestListImport;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
@@ -51,13 +53,17 @@ final class GuestImport {
      * @param numbered the preview after numbering the guests who have no paddle, or null if there are none
      */
     record Preview(
-            Reading reading, List<Change> entries, List<GuestList.Guest> withContacts, String text, Preview numbered) {
+            Reading reading, GuestListImport entry, List<GuestList.Guest> withContacts, String text, Preview numbered) {
         static Preview empty(Reading reading, String text) {
-            return new Preview(reading, List.of(), List.of(), text, null);
+            return new Preview(reading, new GuestListImport(Ledger.EMPTY, List.of(), List.of()), List.of(), text, null);
+        }
+
+        List<Change> entries() {
+            return entry.namings();
         }
 
         boolean isEmpty() {
-            return entries.isEmpty() && withContacts.isEmpty();
+            return entries().isEmpty() && withContacts.isEmpty();
         }
     }
 
@@ -109,7 +115,11 @@ final class GuestImport {
                     ? "All these guests are known already."
                     : summary(list, list.renames(ledger, known));
             return new Preview(
-                    list.reading(), entries, contacts, list.guests().isEmpty() ? NO_PADDLES : text, numbered);
+                    list.reading(),
+                    new GuestListImport(ledger, entries, list.inheritedContacts(ledger, known)),
+                    contacts,
+                    list.guests().isEmpty() ? NO_PADDLES : text,
+                    numbered);
         } catch (LedgerException | RefusedException e) {
             return Preview.empty(list.reading(), LedgerModel.sentence(e.getMessage()));
         }
@@ -177,7 +187,8 @@ final class GuestImport {
             number.setId(ID + "-number");
             asShown.add(number);
         }
-        Button accept = overlay.addButton("Import", () -> record(preview));
+        Button accept =
+                overlay.addButton("Import", () -> DoubtDialog.confirm(desk, preview.entry(), () -> record(preview)));
         accept.setId(Ids.yes(ID));
         accept.setDisable(preview.isEmpty());
         asShown.add(accept);
@@ -202,7 +213,7 @@ final class GuestImport {
     /** Contact details have to wait for the names, because a paddle above the room's has no holder until then. */
     private void record(Preview preview) {
         if (preview.withContacts().isEmpty()) {
-            model.recordAll(preview.entries(), REASON);
+            model.recordConfirmed(preview.entries(), REASON);
             return;
         }
         Notice done = Notice.of("Imported", "The guests and their contact details are on the list.");

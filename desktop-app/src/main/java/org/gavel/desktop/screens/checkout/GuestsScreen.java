@@ -84,7 +84,7 @@ public final class GuestsScreen implements Screen {
         model = new CheckoutModel(
                 source,
                 desk::readOnly,
-                (entry, then) -> DoubtDialog.confirm(desk, entry, then),
+                DoubtDialog.on(desk),
                 then -> desk.feeds().withClerkName(then),
                 this::showActions);
         contacts = new GuestContactsModel(desk::house, desk.ui(), this::refresh);

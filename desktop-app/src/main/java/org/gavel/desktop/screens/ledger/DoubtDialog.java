@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.ledger;
 
+import java.util.function.BiConsumer;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
@@ -11,6 +12,11 @@ public final class DoubtDialog {
     public static final String ID = "entry-doubt";
 
     private DoubtDialog() {}
+
+    /** Returns {@link #confirm} for a model that knows no window. */
+    public static BiConsumer<Entry, Runnable> on(Desk desk) {
+        return (entry, record) -> confirm(desk, entry, record);
+    }
 
     /** Runs {@code record} at once if the entry has no doubt, and otherwise after the user has confirmed it. */
     public static void confirm(Desk desk, Entry entry, Runnable record) {

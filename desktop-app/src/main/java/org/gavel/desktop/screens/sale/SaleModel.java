@@ -7,9 +7,11 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Mine;
+import org.gavel.node.client.prompts.ClerkEntry;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SalePhase;
+import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionEvent;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
@@ -51,6 +53,7 @@ public final class SaleModel {
     private List<LotRow> rows = List.of();
     private Map<Integer, String> guests = Map.of();
     private PresentResults corrections = PresentResults.UNCHANGED;
+    private Ledger ledger = Ledger.EMPTY;
     private boolean clockStopped;
     private boolean outOfReach;
     private long version;
@@ -358,8 +361,14 @@ public final class SaleModel {
         guests = Map.copyOf(names);
     }
 
-    /** Takes note of the lots whose result the ledger has changed. */
-    public void corrections(Ledger ledger) {
+    /** Returns a clerk's command with what this window knows of the sale and the event. */
+    public ClerkEntry entry(SaleWord command, String ambiguity) {
+        return new ClerkEntry(command, ambiguity, info, guests, ledger);
+    }
+
+    /** Takes note of the event's ledger, and of the lots whose result it has changed. */
+    public void ledger(Ledger read) {
+        ledger = read;
         PresentResults now = PresentResults.of(ledger, info.saleId());
         if (!now.equals(corrections)) {
             version++;

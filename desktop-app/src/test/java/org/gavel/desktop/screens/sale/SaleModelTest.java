@@ -38,11 +38,11 @@ class SaleModelTest {
         update(lots.open(1).bid(1, SampleSale.ME, 2_000).end(1, "sold"));
         FakeLedger books = new FakeLedger(SaleResults.of(lots.info()));
 
-        sale.corrections(books.append(books.ledger().changes().correct("evening-1", "1", (Guest) null, 30_00L), ""));
+        sale.ledger(books.append(books.ledger().changes().correct("evening-1", "1", (Guest) null, 30_00L), ""));
         assertThat(sale.ownSummary()).isEqualTo("Won 1, to pay 33.00 after corrections");
         assertThat(sale.totals().soldSummary()).isEqualTo("1 of 2 lots sold for 30.00 after corrections");
 
-        sale.corrections(books.append(books.ledger().changes().voidSale("evening-1", "1"), ""));
+        sale.ledger(books.append(books.ledger().changes().voidSale("evening-1", "1"), ""));
         assertThat(sale.row("1").mine()).isEqualTo(Mine.LOST);
         assertThat(LotText.state(sale, sale.row("1").lot())).isEqualTo("voided");
         assertThat(sale.totals().soldSummary()).isEqualTo("0 of 2 lots sold");

@@ -14,6 +14,7 @@ import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.BillItem;
 import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.ledger.Lead;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.ledger.ResultRow;
@@ -71,7 +72,7 @@ public final class BillsPage {
                 + text("h2", "", title) + "</div><p class=\"n quiet\">" + words.date(day) + "</p></header>\n";
         String body = bills.stream()
                 .map(bill -> "<section>" + header + guest(bill.guest()) + lines(ledger, bill) + totals(ledger, bill)
-                        + payment(event, bill) + notes(ledger, bill) + "</section>\n")
+                        + leads(ledger, bill) + payment(event, bill) + notes(ledger, bill) + "</section>\n")
                 .collect(Collectors.joining());
         return PrintedPage.html(
                 words,
@@ -175,6 +176,26 @@ public final class BillsPage {
                 + "</tr>\n";
     }
 
+    /** Lists the open lots that the guest is winning. */
+    private String leads(Ledger ledger, Bill bill) {
+        List<Lead> leads = ledger.leads(bill.guest());
+        if (leads.isEmpty()) {
+            return "";
+        }
+        return "<p class=\"note\"><b>" + words.html("print.bill.provisional") + "</b></p><table>"
+                + leads.stream()
+                        .map(lead -> "<tr><td class=\"lot\">"
+                                + (ledger.sale(lead.saleId()).single() ? "" : isolated(lead.lot())) + "</td><td>"
+                                + isolated(lead.title()) + "</td><td class=\"n\">"
+                                + Markup.escaped(words.amounts()
+                                        .billed(
+                                                lead.price().cents(),
+                                                lead.price().currency()))
+                                + "</td></tr>\n")
+                        .collect(Collectors.joining())
+                + "</table>\n";
+    }
+
     /** Says how to pay, while something is due. */
     private String payment(EventProfile event, Bill bill) {
         int paddle = bill.guest().paddle();
@@ -220,7 +241,10 @@ public final class BillsPage {
             rows.append(total("", what, bill, -paid.cents()));
         }
         long balanceCents = bill.balanceCents();
-        String due = balanceCents < 0 ? "bill.refundDue" : bill.payments().isEmpty() ? "bill.toPay" : "bill.leftToPay";
+        String toPay = !ledger.leads(bill.guest()).isEmpty()
+                ? "bill.toPaySoFar"
+                : bill.payments().isEmpty() ? "bill.toPay" : "bill.leftToPay";
+        String due = balanceCents < 0 ? "bill.refundDue" : toPay;
         return rows.append(
                         ledger.isUnconfirmed(bill) ? "" : total("due", words.html(due), bill, Math.abs(balanceCents)))
                 .append("</table>\n")
@@ -233,7 +257,10 @@ public final class BillsPage {
     }
 
     private String notes(Ledger ledger, Bill bill) {
-        boolean isSettled = bill.balanceCents() == 0 && !bill.payments().isEmpty() && !ledger.isUnconfirmed(bill);
+        boolean isSettled = bill.balanceCents() == 0
+                && !bill.payments().isEmpty()
+                && !ledger.isUnconfirmed(bill)
+                && ledger.leads(bill.guest()).isEmpty();
         String paid = isSettled ? words.text("bill.paidInFull") + " " : "";
         String collected = bill.isCollected() ? words.text("print.bill.collected") + " " : "";
         String others = ledger.bills(bill.guest()).size() > 1 ? words.text("print.bill.otherCurrency") : "";

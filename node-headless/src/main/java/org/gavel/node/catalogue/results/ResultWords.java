@@ -48,6 +48,8 @@ public final class ResultWords {
         } else {
             money = balanceCents == 0 ? "paid" : bill.format(balanceCents) + " still due";
         }
-        return bill.isCollected() ? money + ", collected" : money;
+        return money
+                + (bill.isCollected() ? ", collected" : "")
+                + (ledger.leads(bill.guest()).isEmpty() ? "" : ", provisional");
     }
 }

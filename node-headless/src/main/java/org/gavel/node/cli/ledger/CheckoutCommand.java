@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.results.BillsPage;
 import org.gavel.node.catalogue.results.ExportFile;
@@ -11,6 +12,7 @@ import org.gavel.node.cli.options.AmountConverter;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.client.OutbidGuests;
 import org.gavel.node.client.prompts.LedgerChanges;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
@@ -100,9 +102,10 @@ public final class CheckoutCommand extends EntryCommand {
             save(house, ledger, ledger.unpaid());
             return ExitCode.DONE;
         }
-        Guest guest = ledger.guest(String.join(" ", who));
+        Guest guest = find(house, ledger, String.join(" ", who));
         // All changes are prepared first, so that a refusal of any one records nothing.
-        Change payment = undoPayment ? reversal(ledger, guest) : payment(ledger, ledger.person(String.join(" ", who)));
+        Change payment =
+                undoPayment ? reversal(ledger, guest) : method == null ? null : payment(ledger, payer(ledger, guest));
         List<Change> changes = Stream.concat(Stream.ofNullable(payment), collections(ledger, guest).stream())
                 .toList();
         confirm(LedgerChanges.of(ledger, changes));
@@ -115,8 +118,30 @@ public final class CheckoutCommand extends EntryCommand {
             notice(namesake.label() + " has the same name. If that is this guest, run 'guests --merge "
                     + typed(namesake) + " --into " + typed(guest) + "'.");
         }
-        save(house, ledger, ledger.bills(guest));
+        boolean hasOnlyLeads =
+                ledger.bills(guest).isEmpty() && !ledger.leads(guest).isEmpty();
+        save(
+                house,
+                ledger,
+                hasOnlyLeads
+                        ? List.of(Bill.empty(
+                                guest, ledger.leads(guest).get(0).price().currency()))
+                        : ledger.bills(guest));
         return ExitCode.DONE;
+    }
+
+    private static Guest find(AuctionHouse house, Ledger ledger, String typed) {
+        Optional<Guest> outbid =
+                ledger.find(typed).isEmpty() ? await(OutbidGuests.find(house, ledger, typed)) : Optional.empty();
+        // The ledger says what is wrong with a text that names nobody, or several guests.
+        return outbid.orElseGet(() -> ledger.guest(typed));
+    }
+
+    private Guest payer(Ledger ledger, Guest guest) {
+        if (ledger.guest(guest.reference()).isEmpty() && amountCents != null) {
+            throw new CliException(ExitCode.REFUSED, guest.label() + " has won nothing and has no bill; take no money");
+        }
+        return ledger.guest(guest.reference()).isEmpty() ? guest : ledger.person(String.join(" ", who));
     }
 
     private static String typed(Guest guest) {
@@ -154,9 +179,6 @@ public final class CheckoutCommand extends EntryCommand {
     }
 
     private Change payment(Ledger ledger, Guest guest) {
-        if (method == null) {
-            return null;
-        }
         Bill bill = currency == null ? null : billInCurrency(ledger, guest);
         if (amountCents != null) {
             TypedAmount amount = new TypedAmount(amountCents, typedCurrency());
@@ -198,8 +220,11 @@ public final class CheckoutCommand extends EntryCommand {
         List<Bill> bills = ledger.bills(guest);
         if (bills.isEmpty()) {
             out(
-                    LedgerJson.bill(ledger, new Bill(guest, "", List.of(), List.of(), List.of()), contacts),
-                    ledger.isIncomplete() ? "no bill is known for " + guest.label() : guest.label() + " owes nothing");
+                    LedgerJson.bill(ledger, Bill.empty(guest, ""), contacts),
+                    ledger.isIncomplete()
+                            ? "no bill is known for " + guest.label()
+                            : guest.label() + " owes nothing"
+                                    + (ledger.leads(guest).isEmpty() ? "" : " so far"));
         }
         for (Bill bill : bills) {
             if (json()) {
@@ -211,15 +236,11 @@ public final class CheckoutCommand extends EntryCommand {
                 LedgerTables.bill(ledger, bill).forEach(this::out);
             }
         }
+        if (!json()) {
+            LedgerTables.leads(ledger, guest).forEach(this::out);
+        }
         if (!json() && !contacts.text(guest).isEmpty()) {
             out("Contact: " + contacts.text(guest));
-        }
-        noteOpenLots(ledger);
-    }
-
-    private void noteOpenLots(Ledger ledger) {
-        if (!json()) {
-            ledger.openLotsNote().ifPresent(this::notice);
         }
     }
 
@@ -236,7 +257,10 @@ public final class CheckoutCommand extends EntryCommand {
             out(Plurals.count(unpaid.size(), "unpaid bill") + ", "
                     + LedgerTables.amounts(Ledger.totals(unpaid, Bill::balanceCents)) + " due");
         }
-        noteOpenLots(ledger);
+        if (!json() && ledger.leaderCount() > 0) {
+            out(Plurals.count(ledger.leaderCount(), "guest is", "guests are")
+                    + " winning open lots, which are on no bill yet");
+        }
         completeness.warn(ledger);
     }
 

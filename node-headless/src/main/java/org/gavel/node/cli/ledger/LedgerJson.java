@@ -1,10 +1,12 @@
 package org.gavel.node.cli.ledger;
 
 import com.google.gson.JsonObject;
+import java.util.List;
 import java.util.Locale;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.GrandTotal;
 import org.gavel.protocol.ledger.Guest;
+import org.gavel.protocol.ledger.Lead;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.PaymentMethod;
@@ -58,6 +60,18 @@ final class LedgerJson {
                                 "priceCents", row.priceCents(),
                                 "premiumCents", row.premiumCents(),
                                 "collected", row.collected())));
+        List<Lead> leads = ledger.leads(bill.guest());
+        json.addProperty("provisional", !leads.isEmpty());
+        json.add(
+                "winning",
+                Json.array(
+                        leads,
+                        lead -> Json.object(
+                                "auctionId", lead.saleId(),
+                                "itemId", lead.lot(),
+                                "title", lead.title(),
+                                "priceCents", lead.price().cents(),
+                                "currency", orNull(lead.price().currency()))));
         json.add(
                 "charges",
                 Json.array(

@@ -7,11 +7,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.node.catalogue.results.ResultWords;
 import org.gavel.node.cli.output.TerminalColumns;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.GrandTotal;
+import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.Proceeds;
 import org.gavel.protocol.ledger.ResultRow;
@@ -101,6 +103,26 @@ final class LedgerTables {
                     + paid.method().word() + ", entry " + paid.entry() + ")");
         }
         lines.add("Total " + bill.format(bill.totalCents()) + ": " + ResultWords.status(ledger, bill));
+        return lines.stream().map(PlainText::line).toList();
+    }
+
+    /** Lists the open lots that a guest is winning. */
+    static List<String> leads(Ledger ledger, Guest guest) {
+        List<List<String>> rows = ledger.leads(guest).stream()
+                .map(lead -> List.of(
+                        ledger.sale(lead.saleId()).single() ? lead.saleId() : lead.saleId() + "/" + lead.lot(),
+                        lead.title(),
+                        lead.price().text()))
+                .toList();
+        if (rows.isEmpty()) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>(List.of("This bill is provisional. " + guest.label()
+                + " is winning these lots, which are billed when they close:"));
+        lines.addAll(TerminalColumns.aligned(
+                Stream.concat(Stream.of(List.of("ITEM", "TITLE", "HIGH BID")), rows.stream())
+                        .toList(),
+                0));
         return lines.stream().map(PlainText::line).toList();
     }
 

@@ -51,7 +51,7 @@ final class RemovalOffer {
         if (Question.isYes(
                 context,
                 "That is what removing the guest's bids from " + SaleTitles.quoted(sale.title()) + " would do.",
-                RemovalSentences.question(inSale))) {
+                RemovalSentences.FINAL + " " + RemovalSentences.question(inSale))) {
             await(ClerkCommands.send(house, info, SaleWord.removeBids(inSale, "")));
             context.lines().err("the guest's bids were removed from " + SaleTitles.quoted(sale.title()));
         }

@@ -1,15 +1,13 @@
 package org.gavel.node.cli.sale;
 
 import java.io.IOException;
-import java.time.ZonedDateTime;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.gavel.node.cli.command.BidderCommand;
 import org.gavel.node.cli.command.CommandReader;
 import org.gavel.node.cli.command.Question;
@@ -19,16 +17,14 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.prompts.Assessment;
-import org.gavel.node.client.prompts.ClerkQuestion;
+import org.gavel.node.client.prompts.ClerkEntry;
+import org.gavel.node.client.prompts.ClerkWorkflow;
+import org.gavel.node.client.prompts.Entry;
 import org.gavel.node.client.prompts.LedgerChanges;
 import org.gavel.node.client.prompts.RemovalSentences;
 import org.gavel.node.text.ClerkInput;
 import org.gavel.node.text.ClerkSyntax;
-import org.gavel.node.text.ClosingSentences;
-import org.gavel.node.text.Durations;
 import org.gavel.node.text.SaleSentences;
-import org.gavel.protocol.auction.BidKind;
-import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RemovalPreview;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SalePhase;
@@ -51,6 +47,7 @@ import org.gavel.protocol.money.Money;
 import org.gavel.protocol.wire.Json;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -64,24 +61,7 @@ public final class ClerkCommand extends BidderCommand {
             + "%n  quit                 exits; the sale continues";
 
     private static final long STATUS_WAIT_MS = 3_000;
-    private static final String DECLINED = "nothing was sent, because you did not answer yes";
     private static final List<String> QUIT = List.of("quit", "exit", "bye");
-    /** The commands whose answer is the new state of their lot or of the sale, in place of a sentence. */
-    private static final Set<SaleAction> SHOWN_BY_THE_STATE = EnumSet.of(
-            SaleAction.BUY_NOW,
-            SaleAction.BEGIN,
-            SaleAction.NEXT,
-            SaleAction.CALL,
-            SaleAction.SOLD,
-            SaleAction.PASSED,
-            SaleAction.ACCEPT,
-            SaleAction.PAUSE,
-            SaleAction.RESUME,
-            SaleAction.WITHDRAW,
-            SaleAction.RESTORE,
-            SaleAction.REOFFER,
-            SaleAction.END,
-            SaleAction.CLERK);
 
     @Parameters(index = "0", paramLabel = "AUCTION", description = "the sale's ID")
     String sale;
@@ -93,7 +73,15 @@ public final class ClerkCommand extends BidderCommand {
             description = "a clerk command from the list below (default: read standard input)")
     List<String> arguments = new ArrayList<>();
 
+    @Option(names = "--yes", description = "send doubtful commands without asking")
+    boolean yes;
+
     private String shown = "";
+    private TerminalDesk desk;
+    private ClerkWorkflow workflow;
+    /** False once a command has been refused or left out. */
+    private boolean allDone = true;
+
     private ClerkLedger ledger;
     /** Supplies commands and answers, or is null if the command was given as an argument. */
     private CommandReader in;
@@ -108,7 +96,7 @@ public final class ClerkCommand extends BidderCommand {
                         HELP,
                         "",
                         "The user who started the sale is its clerk. Others become clerks with 'desk' or 'admit', which all can see.",
-                        "At a terminal, you are asked before a command that looks like a slip. Scripts are never asked.",
+                        "At a terminal, you are asked before a command that looks like a slip. A script stops there, unless it has --yes.",
                         "",
                         "Examples:",
                         "  gavel-node clerk evening-1",
@@ -162,8 +150,11 @@ public final class ClerkCommand extends BidderCommand {
         }
         SaleInfo info = await(house.sale(sale));
         ledger = new ClerkLedger(house);
+        desk = new TerminalDesk(house);
+        workflow = new ClerkWorkflow(desk);
         if (!arguments.isEmpty()) {
-            return send(house, info, String.join(" ", arguments)) ? ExitCode.DONE : ExitCode.REFUSED;
+            enter(house, info, String.join(" ", arguments));
+            return allDone ? ExitCode.DONE : ExitCode.REFUSED;
         }
         if (context.shell() != null) {
             throw CliException.usage("add a clerk command, such as 'clerk " + sale + " next'; 'help clerk' lists them");
@@ -173,13 +164,12 @@ public final class ClerkCommand extends BidderCommand {
 
     /**
      * Reads commands until the input ends. A refused command is reported and sets the exit code, but the sale
-     * continues.
+     * continues. A script stops at a doubtful command, because its later lines may depend on that one.
      */
     private int readCommands(AuctionHouse house, SaleInfo first) {
-        boolean allDone = true;
         if (context.interactive()) {
             context.lines().err("'help' lists the clerk commands");
-            show(currentLot(first));
+            show(ClerkReplies.currentLot(first));
             house.watch(sale, new AuctionListener() {
                 @Override
                 public void onEvent(AuctionEvent event) {
@@ -188,7 +178,7 @@ public final class ClerkCommand extends BidderCommand {
 
                 @Override
                 public void onSale(SaleInfo now) {
-                    show(currentLot(now.withGuestNames(ledger.names())));
+                    show(ClerkReplies.currentLot(now.withGuestNames(ledger.names())));
                 }
             });
         }
@@ -199,7 +189,7 @@ public final class ClerkCommand extends BidderCommand {
                     context.lines().err(CommandReader.TOO_LONG);
                     allDone = false;
                 } else if (!line.isBlank() && !isComment(line)) {
-                    allDone &= send(house, await(house.sale(sale)), line);
+                    enter(house, await(house.sale(sale)), line);
                 }
             }
         } catch (IOException e) {
@@ -217,61 +207,95 @@ public final class ClerkCommand extends BidderCommand {
         return new CliException(ExitCode.UNEXPECTED, "standard input cannot be read (" + e.getMessage() + ")", e);
     }
 
-    private boolean send(AuctionHouse house, SaleInfo info, String typed) {
+    private void enter(AuctionHouse house, SaleInfo info, String typed) {
         if (typed.strip().matches("(?i)/?help")) {
             String.format(Locale.ROOT, HELP).lines().forEach(this::out);
-            return true;
+            return;
         }
         try {
             if (ClerkCorrection.isOne(typed)) {
-                return correct(house, await(house.ledger()), ClerkCorrection.read(typed, info));
+                ClerkCorrection correction = ClerkCorrection.read(typed, info);
+                Ledger before = await(house.ledger());
+                record(house, before, correction.changeIn(before), correction.reason(), typed);
+                return;
             }
             ClerkInput.Reading reading = ClerkInput.read(typed, info);
             SaleWord command = reading.command();
             if (command.action() == SaleAction.PADDLE && info.phase() == SalePhase.FINISHED) {
-                return report(ledger.name(info, command.paddle(), command.text()));
+                Ledger before = await(house.ledger());
+                record(house, before, ClerkLedger.naming(before, info, command.paddle(), command.text()), "", typed);
+            } else if (maySend(command, info)) {
+                send(info, reading, typed);
             }
-            if (!maySend(command, info)) {
-                return false;
-            }
-            return sendAll(house, info, reading);
         } catch (LedgerException | RefusedException e) {
-            return refuse(e.getMessage());
+            refuse(e.getMessage());
         } catch (IllegalArgumentException e) {
-            if (arguments.isEmpty()) {
-                return refuse(e.getMessage());
+            if (!arguments.isEmpty()) {
+                throw new CliException(ExitCode.USAGE, e.getMessage(), e);
             }
-            throw new CliException(ExitCode.USAGE, e.getMessage(), e);
+            refuse(e.getMessage());
+        } finally {
+            workflow.clear();
         }
     }
 
-    /** If a line sells to several paddles and fails, says how far it got, so that nobody is billed twice. */
-    private boolean sendAll(AuctionHouse house, SaleInfo info, ClerkInput.Reading line) {
-        List<SaleWord> commands = line.commands();
-        boolean allDone = true;
-        for (int i = 0; i < commands.size(); i++) {
-            try {
-                allDone &= sendIfConfirmed(house, info, commands.get(i), line.doubt());
-            } catch (ClientException e) {
-                if (commands.size() > 1) {
-                    refuse("the purchase of paddle " + commands.get(i).paddle()
-                            + " was not confirmed, and none after it on this line was sent");
-                }
-                throw e;
-            }
+    /** A script sends no part of a doubtful line, so that nobody is billed twice when it is run again. */
+    private void send(SaleInfo info, ClerkInput.Reading line, String typed) {
+        desk.prepare(info, line);
+        if (!yes && !mayAsk()) {
+            line.commands().forEach(command -> requireNoDoubt(desk.entry(command, line.doubt()), typed));
         }
-        return allDone;
+        workflow.enter(line);
+        for (Optional<Assessment> open = workflow.question(); open.isPresent(); open = workflow.question()) {
+            workflow.answer(yes || isConfirmed(open.get(), this::queue));
+        }
     }
 
-    private boolean correct(AuctionHouse house, Ledger before, ClerkCorrection correction) {
-        Change change = correction.changeIn(before);
-        Assessment assessment = await(LedgerChanges.read(house, before, change)).assess(AmountNotation.TERMINAL);
-        if (assessment.isDoubtful() && !mayAsk()) {
-            context.lines().err(Tables.plain(assessment.reasons()));
-        } else if (assessment.isDoubtful() && !isConfirmed(assessment.text())) {
-            return refuse(DECLINED);
+    /** Lets a bid that was typed in place of an answer wait behind the question. */
+    private String queue(String typed) {
+        try {
+            ClerkInput.Reading line = ClerkInput.read(typed, desk.info);
+            if (workflow.accepts(line)) {
+                desk.prepare(desk.info, line);
+                workflow.enter(line);
+                return workflow.backlog();
+            }
+        } catch (IllegalArgumentException e) {
+            // The line is refused like any other that is not a bid.
         }
-        return report(ledger.record(change, correction.reason()));
+        return notSent(typed);
+    }
+
+    private static String notSent(String typed) {
+        return "'" + typed.strip() + "' was not sent. " + ClerkWorkflow.ANSWER_FIRST;
+    }
+
+    private void record(AuctionHouse house, Ledger before, Change change, String reason, String typed) {
+        Entry entry = await(LedgerChanges.read(house, before, change));
+        if (!yes && !mayAsk()) {
+            requireNoDoubt(entry, typed);
+        }
+        Assessment assessment = entry.assess(AmountNotation.TERMINAL);
+        if (!yes && assessment.isDoubtful() && !isConfirmed(assessment, ClerkCommand::notSent)) {
+            refuse(ClerkWorkflow.DECLINED);
+            return;
+        }
+        ClerkLedger.Recorded recorded = ledger.record(change, reason);
+        out(json() ? EntryJson.toJson(recorded.change()).toString() : Tables.plain(recorded.description()));
+    }
+
+    private void requireNoDoubt(Entry entry, String typed) {
+        Assessment assessment = entry.assess(AmountNotation.TERMINAL);
+        if (!assessment.isDoubtful()) {
+            return;
+        }
+        CliException refusal = Question.needsYes(Tables.plain(assessment.reasons()));
+        throw in == null
+                ? refusal
+                : new CliException(
+                        ExitCode.REFUSED,
+                        "'" + Tables.plain(typed.strip()) + "' and the lines after it were not sent. "
+                                + refusal.getMessage());
     }
 
     private boolean mayAsk() {
@@ -280,6 +304,7 @@ public final class ClerkCommand extends BidderCommand {
 
     private boolean refuse(String why) {
         context.lines().err(why);
+        allDone = false;
         return false;
     }
 
@@ -296,92 +321,138 @@ public final class ClerkCommand extends BidderCommand {
                 + ", or give --as the name under which this computer became one");
     }
 
-    private boolean sendIfConfirmed(AuctionHouse house, SaleInfo info, SaleWord command, String doubt) {
-        if (command.action() == SaleAction.REMOVE_BIDS) {
-            RemovalPreview preview = await(house.histories().previewRemoval(sale, command.paddle()));
-            RemovalSentences.preview(preview).forEach(context.lines()::err);
-            if (preview.changes().isEmpty()) {
-                return refuse(
-                        ReasonCode.NO_BIDS_TO_REMOVE.with(command.paddle()).sentence());
+    /**
+     * Asks until the clerk says yes or no, or the input ends.
+     *
+     * @param otherLine takes a line that is no answer, and says what has become of it
+     */
+    private boolean isConfirmed(Assessment assessment, UnaryOperator<String> otherLine) {
+        while (true) {
+            String typed = ask(Tables.plain(assessment.text()) + " (yes/no)");
+            if (typed == null || in == null) {
+                return typed != null && ClerkWorkflow.answerIn(typed).orElse(false);
+            }
+            Optional<Boolean> answer = ClerkWorkflow.answerIn(typed);
+            if (answer.isPresent()) {
+                return answer.get();
+            }
+            if (!typed.isBlank()) {
+                context.lines().err(Tables.plain(otherLine.apply(typed)));
             }
         }
-        if (!mayAsk()) {
-            if (!doubt.isEmpty()) {
-                context.lines().err(Tables.plain(doubt));
-            }
-            return say(house, info, command);
-        }
-        if (RemovalSentences.isUndoOfBid(command, info)) {
-            RemovalPreview preview = await(house.histories().previewUndo(sale, command.lot(), command.paddle()));
-            if (preview.changes().isEmpty()) {
-                return refuse(RemovalSentences.undoSummary(preview, Money::format));
-            }
-            RemovalSentences.preview(preview).forEach(context.lines()::err);
-        }
-        if (command.paddle() != 0) {
-            ledger.lookUp(command.paddle(), info);
-        }
-        Map<Integer, String> guests = ledger.names();
-        Optional<ClerkQuestion> question =
-                ClerkQuestion.before(command, doubt, info.withGuestNames(guests), guests, Money::format);
-        if (question.isPresent() && !isConfirmed(question.get().text())) {
-            ledger.forget(command.paddle());
-            return refuse(DECLINED);
-        }
-        return say(house, info, question.map(ClerkQuestion::confirmed).orElse(command));
     }
 
-    private boolean isConfirmed(String question) {
-        String text = Tables.plain(question) + " (yes/no)";
-        String answer;
+    private String ask(String question) {
         if (context.shell() != null) {
-            answer = context.shell().ask(text + " ");
-        } else {
-            context.lines().err(text);
-            try {
-                answer = in == null ? StandardInput.readLine(context.in()) : in.readLine();
-            } catch (IOException e) {
-                throw unreadable(e);
-            }
+            return context.shell().ask(question + " ");
         }
-        return answer != null && answer.strip().matches("(?i)y|yes");
+        context.lines().err(question);
+        try {
+            return in == null ? StandardInput.readLine(context.in()) : in.readLine();
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
     }
 
-    private boolean say(AuctionHouse house, SaleInfo info, SaleWord command) {
+    /** Serves the workflow, and waits for each answer of the sale. */
+    private final class TerminalDesk implements ClerkWorkflow.Desk {
+        private final AuctionHouse house;
+        private SaleInfo info;
+
+        TerminalDesk(AuctionHouse house) {
+            this.house = house;
+        }
+
+        void prepare(SaleInfo now, ClerkInput.Reading line) {
+            info = now;
+            if (!yes) {
+                line.commands().forEach(command -> ledger.lookUp(command, now));
+            }
+        }
+
+        @Override
+        public ClerkEntry entry(SaleWord command, String ambiguity) {
+            return new ClerkEntry(command, ambiguity, info, ledger.names(), ledger.last());
+        }
+
+        @Override
+        public AmountNotation notation() {
+            return AmountNotation.TERMINAL;
+        }
+
+        @Override
+        public CompletableFuture<RemovalPreview> preview(SaleWord command) {
+            RemovalPreview preview = await(
+                    command.action() == SaleAction.UNDO
+                            ? house.histories().previewUndo(sale, command.lot(), command.paddle())
+                            : house.histories().previewRemoval(sale, command.paddle()));
+            if (yes || RemovalSentences.exceedsSummary(preview)) {
+                RemovalSentences.preview(preview).forEach(context.lines()::err);
+            }
+            return CompletableFuture.completedFuture(preview);
+        }
+
+        /** If a line sells to several paddles and fails, says how far it got, so that nobody is billed twice. */
+        @Override
+        public void send(ClerkWorkflow.Step step, SaleWord command) {
+            try {
+                say(house, info, command);
+            } catch (ClientException e) {
+                if (step.isOfSeveral() || !workflow.backlog().isEmpty()) {
+                    refuse("the command for paddle " + command.paddle()
+                            + " was not confirmed, and none after it was sent");
+                }
+                throw e;
+            }
+        }
+
+        @Override
+        public void leaveOut(ClerkWorkflow.Step step, String why) {
+            ledger.forget(step.command().paddle());
+            refuse(why);
+        }
+
+        @Override
+        public void onQuestionChanged() {
+            // The question is printed only once its preview is known.
+        }
+    }
+
+    private void say(AuctionHouse house, SaleInfo info, SaleWord command) {
         BidResult result;
         try {
             result = ClosingLots.say(house, info, command);
         } catch (RefusedException e) {
             if (reportIfEndedAlready(house, command)) {
-                return true;
+                return;
             }
             throw e;
         }
         if (!result.accepted() && reportIfEndedAlready(house, command)) {
-            return true;
+            return;
         }
         SaleInfo now = await(house.sale(sale));
+        desk.info = now;
         if (!result.accepted()) {
-            LotInfo lot = lotOf(command, now);
+            LotInfo lot = ClerkEntry.lotOf(command, now);
             boolean oneOfMany = command.action() == SaleAction.BUY_NOW && lot != null && lot.hasFixedPrice();
             refuse((oneOfMany ? "paddle " + command.paddle() + ": " : "")
                     + (result.reason() == null
                             ? "the command was refused"
                             : SaleSentences.rejection(result.outcome().why(), Money::format)));
-            lateRemedy(command, now).ifPresent(this::refuse);
+            ClerkReplies.lateRemedy(command, now).ifPresent(this::refuse);
         } else if (command.action() == SaleAction.PADDLE) {
             ledger.settleName(now, command).forEach(note -> context.lines().err(Tables.plain(note)));
         }
         if (json()) {
             out(result.outcome().json());
         } else if (result.accepted()) {
-            LotInfo lot = lotOf(command, now);
+            LotInfo lot = ClerkEntry.lotOf(command, now);
             ledger.lookUp(lot == null ? 0 : lot.highBidder().paddle(), now);
-            print(describe(command, result, now.withGuestNames(ledger.names())));
+            print(ClerkReplies.describe(command, result, now.withGuestNames(ledger.names()), ledger.names()));
         }
         ledger.refundsAfter(result.outcome().undone().orElse(null))
                 .forEach(note -> context.lines().err(Tables.plain(note)));
-        return result.accepted();
     }
 
     /** A timed or silent sale ends by itself after its last lot, and then {@code end} has what it asked for. */
@@ -398,96 +469,9 @@ public final class ClerkCommand extends BidderCommand {
             out(Json.object("type", "closed", "result", "accepted", "priceCents", soldCents)
                     .toString());
         } else {
-            print(currentLot(now));
+            print(ClerkReplies.currentLot(now));
         }
         return true;
-    }
-
-    private static LotInfo lotOf(SaleWord command, SaleInfo sale) {
-        return command.lot().isEmpty() ? sale.inFront() : sale.lot(command.lot());
-    }
-
-    /** Says how a lot can still be changed after the sale has refused to change it because it is sold. */
-    private static Optional<String> lateRemedy(SaleWord command, SaleInfo sale) {
-        LotInfo lot = lotOf(command, sale);
-        if (lot == null
-                || !lot.isSold()
-                || !List.of(SaleAction.UNDO, SaleAction.WITHDRAW, SaleAction.NEXT)
-                        .contains(command.action())
-                || command.action() == SaleAction.NEXT && command.lot().isEmpty()) {
-            return Optional.empty();
-        }
-        if (lot.hasFixedPrice()) {
-            return Optional.of(
-                    "'#" + lot.lot()
-                            + " PADDLE undo' takes a purchase back while the sale runs, and 'correct' changes one by its number in 'results'");
-        }
-        String correct = "'correct " + sale.saleId() + "/" + lot.lot();
-        return Optional.of(correct + " --paddle N --price AMOUNT' changes the buyer or the price, and " + correct
-                + " --void' cancels the sale"
-                + (sale.phase() == SalePhase.FINISHED ? "" : "; 'reoffer " + lot.lot() + "' puts the lot up again"));
-    }
-
-    private boolean report(ClerkLedger.Recorded recorded) {
-        out(json() ? EntryJson.toJson(recorded.change()).toString() : Tables.plain(recorded.description()));
-        return true;
-    }
-
-    private String describe(SaleWord command, BidResult result, SaleInfo now) {
-        LotInfo lot = command.lot().isEmpty() ? null : now.lot(command.lot());
-        String state = lot == null ? currentLot(now) : line(lot);
-        SaleSentences sentences = new SaleSentences(Money::format, ledger.names());
-        SaleAction action = command.action();
-        if (action == SaleAction.BID || action == SaleAction.MAXIMUM) {
-            return describeBid(command, result) + state;
-        }
-        if (result.outcome().purchased() > 0) {
-            return "paddle " + command.paddle() + " bought one; " + state;
-        }
-        if (action == SaleAction.WITHDRAW && lot != null && lot.soldCents() > 0) {
-            return state + "; its purchases stay on the bills";
-        }
-        if (action == SaleAction.CLOSES) {
-            return now.saleId() + " "
-                    + ClosingSentences.of(now, ZonedDateTime.now()).orElse("has closed");
-        }
-        if (action == SaleAction.UNDO) {
-            return sentences.undone(result.outcome()) + "; " + state;
-        }
-        if (action == SaleAction.CLOSE_LOTS) {
-            return describeClosing(lot, now);
-        }
-        if (action == SaleAction.MOVE_END) {
-            return describeEnd(lot, now);
-        }
-        return SHOWN_BY_THE_STATE.contains(action) ? state : sentences.answer(command, result.outcome());
-    }
-
-    /** Says what the lot's line does not show. It leaves out a maximum, because others may see the clerk's screen. */
-    private static String describeBid(SaleWord bid, BidResult result) {
-        if (result.reason() != null) {
-            return result.reason() + "; ";
-        }
-        if (!result.winning()) {
-            return "paddle " + bid.paddle() + " was outbid at once by an earlier maximum; ";
-        }
-        return bid.bidKind() == BidKind.MAXIMUM ? "the maximum of paddle " + bid.paddle() + " is recorded; " : "";
-    }
-
-    /** The lots are sold or passed one by one after the answer, so a count of the sold ones would be too low. */
-    private static String describeClosing(LotInfo lot, SaleInfo sale) {
-        if (lot == null) {
-            return "the open lots are closing; 'sale " + sale.saleId() + "' shows the results";
-        }
-        return line(lot, lot.isOpen() ? "closing" : lot.phase().word());
-    }
-
-    private static String describeEnd(LotInfo lot, SaleInfo sale) {
-        if (lot != null) {
-            return "lot " + lot.lot() + " " + lot.title() + " ends in " + Durations.clock(sale.leftMs(lot));
-        }
-        long lastMs = sale.lots().stream().mapToLong(sale::leftMs).max().orElse(0);
-        return "the last open lot ends in " + Durations.clock(lastMs);
     }
 
     private void print(String line) {
@@ -507,39 +491,5 @@ public final class ClerkCommand extends BidderCommand {
             shown = line;
             out(Tables.plain(line));
         }
-    }
-
-    /** Describes the current lot, or the sale if no lot is current. */
-    private static String currentLot(SaleInfo sale) {
-        LotInfo lot = sale.inFront();
-        if (lot == null || sale.phase() != SalePhase.RUNNING) {
-            return sale.saleId() + " is " + sale.phase().word() + ", " + SaleCommand.sold(sale)
-                    + ClosingSentences.of(sale, ZonedDateTime.now())
-                            .filter(any -> sale.phase() != SalePhase.PAUSED)
-                            .map(closing -> "; it " + closing)
-                            .orElse("");
-        }
-        return line(lot);
-    }
-
-    private static String line(LotInfo lot) {
-        String state = !lot.isOpen()
-                ? lot.phase().word()
-                : (lot.hasFixedPrice()
-                                ? Money.format(lot.priceCents()) + " each"
-                                : "asking " + Money.format(lot.minimumCents()))
-                        + (lot.timing().calls() == 1
-                                ? ", going once"
-                                : lot.timing().calls() > 1 ? ", going twice" : "")
-                        + (lot.amounts().buyNowCents() == null || lot.hasFixedPrice()
-                                ? ""
-                                : ", buy now " + Money.format(lot.amounts().buyNowCents()));
-        return line(lot, state);
-    }
-
-    private static String line(LotInfo lot, String state) {
-        String highBid = lot.highBidder().isNobody() ? "" : ", " + Money.format(lot.priceCents()) + " by " + lot.who();
-        return "lot " + lot.lot() + " " + lot.title() + highBid + ": " + state
-                + (lot.hasFixedPrice() ? ", " + lot.fixedPrice().describe() : "");
     }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClerkNaming;
 import org.gavel.node.client.ClerkRefund;
+import org.gavel.node.client.prompts.ClerkEntry;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Undone;
 import org.gavel.protocol.client.SaleInfo;
@@ -26,6 +27,8 @@ import org.gavel.protocol.money.AmountNotation;
 final class ClerkLedger {
     /** A sale runs without the ring, so a clerk waits no longer than this for a guest's name. */
     private static final long LOOKUP_MS_MAX = 1_500;
+    /** A ledger that is older than this is read again when the next bid is entered. */
+    private static final long REFRESH_MS = 5_000;
 
     /** A change that is in the ledger, and the sentence that describes it. */
     record Recorded(Change change, String description) {}
@@ -33,6 +36,9 @@ final class ClerkLedger {
     private final AuctionHouse house;
     private final Set<Integer> lookedUp = new HashSet<>();
     private volatile Map<Integer, String> names = Map.of();
+    private volatile Ledger last = Ledger.EMPTY;
+    private boolean hasAsked;
+    private long askedNs;
 
     ClerkLedger(AuctionHouse house) {
         this.house = house;
@@ -43,6 +49,22 @@ final class ClerkLedger {
         return names;
     }
 
+    /** Returns the ledger as of the last look-up. */
+    Ledger last() {
+        return last;
+    }
+
+    /** Reads what the doubts about this command depend on, unless that is known well enough. */
+    void lookUp(SaleWord command, SaleInfo sale) {
+        if (ClerkEntry.mayChangeBill(command, sale) || command.paddle() != 0 && !hasAsked) {
+            readInPassing();
+            lookedUp.add(command.paddle());
+        } else if (command.paddle() != 0) {
+            lookUp(command.paddle(), sale);
+            refreshInBackground();
+        }
+    }
+
     /** Reads the guests again the first time that a paddle without a name turns up. */
     void lookUp(int paddle, SaleInfo sale) {
         boolean named = names.containsKey(paddle)
@@ -50,6 +72,14 @@ final class ClerkLedger {
                         .anyMatch(one -> one.paddle() == paddle && !one.name().isEmpty());
         if (paddle != 0 && !named && lookedUp.add(paddle)) {
             readInPassing();
+        }
+    }
+
+    /** Another desk may block a guest during the sale, but no bid should wait for that news. */
+    private void refreshInBackground() {
+        if (System.nanoTime() - askedNs > TimeUnit.MILLISECONDS.toNanos(REFRESH_MS)) {
+            askedNs = System.nanoTime();
+            house.ledger().thenAccept(this::remember);
         }
     }
 
@@ -67,6 +97,8 @@ final class ClerkLedger {
     }
 
     private void readInPassing() {
+        hasAsked = true;
+        askedNs = System.nanoTime();
         await(house.ledger()
                 .thenApply(this::remember)
                 .exceptionally(failure -> null)
@@ -74,17 +106,16 @@ final class ClerkLedger {
     }
 
     private Ledger remember(Ledger ledger) {
+        last = ledger;
         names = RoomPaddles.names(ledger);
         return ledger;
     }
 
-    /** Names a paddle of a sale that has finished, and returns what was recorded. */
-    Recorded name(SaleInfo sale, int paddle, String name) {
-        Ledger ledger = await(house.ledger());
-        Change change = holder(ledger.unmerged(), sale, paddle)
+    /** Returns the change that names a paddle of a sale that has finished. */
+    static Change naming(Ledger ledger, SaleInfo sale, int paddle, String name) {
+        return holder(ledger.unmerged(), sale, paddle)
                 .map(guest -> ledger.changes().rename(guest, name))
                 .orElseGet(() -> ledger.changes().name(paddle, name));
-        return record(change, "");
     }
 
     /** Carries a name that the sale has accepted over to the ledger, and returns the sentences for the clerk. */

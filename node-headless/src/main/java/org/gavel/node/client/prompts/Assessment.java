@@ -2,6 +2,7 @@ package org.gavel.node.client.prompts;
 
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The doubts about an {@link Entry}, and the question that follows them.
@@ -20,6 +21,11 @@ public record Assessment(List<Doubt> doubts, String question, String action) {
     /** Returns true if the entry may be sent only after somebody has confirmed it. */
     public boolean isDoubtful() {
         return !doubts.isEmpty();
+    }
+
+    /** Returns this assessment with one more doubt before its own. */
+    Assessment after(Doubt first) {
+        return new Assessment(Stream.concat(Stream.of(first), doubts.stream()).toList(), question, action);
     }
 
     /** Returns the sentences of all doubts. */

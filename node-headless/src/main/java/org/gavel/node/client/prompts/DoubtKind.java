@@ -27,6 +27,10 @@ public enum DoubtKind {
     UNKNOWN_TERMS,
     /** The buyer would bid against their own price. */
     OWN_BID,
+    /** A bid in the room raises the price by less than an increment. */
+    BELOW_INCREMENT,
+    /** A lot below its reserve sells at the bidder's maximum, and not at the price that is shown. */
+    SELLS_AT_MAXIMUM,
 
     // Bills
 
@@ -48,6 +52,10 @@ public enum DoubtKind {
     IRREGULAR_BILLS,
     /** The entry cannot be taken back. */
     IRREVERSIBLE,
+    /** A lot is withdrawn, but what it has sold stays on the bills. */
+    PURCHASES_STAY,
+    /** A clerk's line may have been meant in another way. */
+    AMBIGUOUS_LINE,
 
     // Changes to lots
 

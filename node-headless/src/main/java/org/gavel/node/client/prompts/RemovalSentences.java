@@ -22,10 +22,13 @@ public final class RemovalSentences {
     /** More would not fit below the line in which a clerk types. */
     private static final int SUMMARY_LOTS_MAX = 3;
 
+    /** The doubt about every removal. */
+    public static final String FINAL = "A removal cannot be undone.";
+
     private RemovalSentences() {}
 
     public static String question(int paddle) {
-        return "A removal cannot be undone. Remove all bids of paddle " + paddle + " from the lots that are not sold?";
+        return "Remove all bids of paddle " + paddle + " from the lots that are not sold?";
     }
 
     /** Returns true for an undo that takes back a guest's bid or maximum, and not a purchase or the hammer. */
@@ -56,6 +59,12 @@ public final class RemovalSentences {
                     + String.join(", ", preview.closedLots()) + ".");
         }
         return lines.stream().map(PlainText::line).toList();
+    }
+
+    /** Returns true if the {@link #summary} leaves something out that the {@link #preview} has. */
+    public static boolean exceedsSummary(RemovalPreview preview) {
+        return preview.changes().size() > SUMMARY_LOTS_MAX
+                || !preview.closedLots().isEmpty();
     }
 
     /** Returns one short paragraph, which describes the first lots and counts the others. */

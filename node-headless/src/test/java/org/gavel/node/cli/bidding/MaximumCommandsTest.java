@@ -124,7 +124,8 @@ class MaximumCommandsTest {
                 .startsWith("paddle 48 was outbid at once by an earlier maximum; lot 1 Sofa, 130.00 by paddle 47");
         assertThat(terminal.run(2, "clerk eve-1 buy 1 48 --as clara")).contains("a bid of at least 140.00");
         assertThat(terminal.run(2, "clerk eve-1 max 1 48 --as clara")).contains("as in: max 12 47 200");
-        assertThat(terminal.run("clerk eve-1 buy 2 48 --as clara")).isEqualTo("lot 2 Kite, 30.00 by paddle 48: sold");
+        assertThat(terminal.run("clerk eve-1 buy 2 48 --yes --as clara"))
+                .isEqualTo("lot 2 Kite, 30.00 by paddle 48: sold");
     }
 
     @Test
@@ -199,7 +200,7 @@ class MaximumCommandsTest {
         sell("silent");
         terminal.run("bid eve-1/1 --max 200 --as ada");
 
-        assertThat(List.of("bid 1 48 120", "bid 1 48 300", "buy 2 48"))
+        assertThat(List.of("bid 1 48 120", "bid 1 48 300", "buy 2 48 --yes"))
                 .map(slip -> terminal.run("clerk eve-1 " + slip + " --as clara --json"))
                 .map(json -> EventLines.text(AuctionEvent.of("eve-1", 1, 0, ReportedOutcome.of(json), false))
                         .substring(7))

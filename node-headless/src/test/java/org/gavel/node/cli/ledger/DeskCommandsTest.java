@@ -183,11 +183,11 @@ class DeskCommandsTest {
     }
 
     @Test
-    void shouldPrintTheWarningsOfAClerksVoidInAScript() {
+    void shouldRefuseADoubtfulVoidOfAClerksScript() {
         sellTheLamp();
         desk.run("checkout 4 --paid cash --collected");
 
-        assertThat(desk.run("clerk fair-1 void 1")).contains("Lot 1 was already collected by paddle 4.");
+        assertThat(desk.confirm("clerk fair-1 void 1")).contains("Lot 1 was already collected by paddle 4.");
     }
 
     @Test

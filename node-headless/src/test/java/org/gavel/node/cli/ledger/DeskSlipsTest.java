@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.node.cli.Terminal;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +30,7 @@ class DeskSlipsTest {
                 folder.resolve("lots.csv"),
                 "lot,title,start price,buy now,seller,reserve\n1,Lamp,10,50,7,\n2,Sofa,20,,Di Voss,\n3,Cake,5,,,\n4,Clock,10,,,300\n");
         desk.run("sell @lots.csv --way silent --each 1h --name fair");
-        Stream.of("#1 4 buy", "#2 5 max 200", "close all").forEach(line -> desk.run("clerk fair-1 " + line));
+        Stream.of("#1 4 buy", "#2 5 max 200", "close all").forEach(line -> desk.run("clerk fair-1 --yes " + line));
         desk.world.run(5_000);
     }
 
@@ -54,20 +56,63 @@ class DeskSlipsTest {
     }
 
     @Test
-    void shouldSayThatOpenLotsAreOnNoBillYet() {
-        String caveat = "Bidding is still open in 'Late'";
-        assertThat(desk.run("checkout 4")).doesNotContain("still open");
+    void shouldCallABillProvisionalOnlyWhileItsGuestIsWinningAnOpenLot() throws IOException {
         desk.run("sell @lots.csv --way silent --each 1h --name late --title Late");
         desk.run("clerk late-2 #3 9 5");
+        assertThat(desk.run(REFUSED, "checkout 9 --paid cash")).contains("take no money now", "provisional");
+        assertThat(desk.run("checkout 9")).contains("owes nothing so far", "late-2/3");
+        assertThat(desk.run("checkout 4 --paid cash")).contains("Paid 50.00").doesNotContain("provisional", "open");
+        assertThat(desk.run("checkout")).contains("1 guest is winning open lots");
 
-        assertThat(desk.run(REFUSED, "checkout 9 --paid cash")).contains("owes nothing; take no money now", caveat);
-        assertThat(desk.run("checkout 9")).contains("owes nothing", caveat);
-        assertThat(desk.run("checkout 4 --paid cash")).contains("Paid 50.00", caveat);
-        assertThat(desk.run("checkout")).contains(caveat);
+        desk.run("clerk late-2 #3 4 8");
+
+        assertThat(desk.run("checkout 9")).doesNotContain("provisional", "so far");
+        assertThat(desk.run("checkout 4 --bills @bill.html"))
+                .contains("paid, provisional")
+                .containsPattern("late-2/3 .* 8.00");
+        assertThat(Files.readString(folder.resolve("bill.html")))
+                .contains("provisional", "8.00")
+                .doesNotContain("Paid in full");
+        assertThat(desk.run("checkout 4 --json"))
+                .contains("\"provisional\":true,\"winning\":[{\"auctionId\":\"late-2\",\"itemId\":\"3\"");
 
         desk.run("clerk late-2 close all");
-        desk.world.run(5_000);
-        assertThat(desk.run("checkout 9 --paid cash")).contains("Paid 5.00").doesNotContain(caveat);
+        assertThat(desk.run("checkout 4 --paid cash --bills @bill.html"))
+                .contains("Paid 8.00")
+                .doesNotContain("provisional");
+        assertThat(Files.readString(folder.resolve("bill.html"))).contains("Paid in full");
+    }
+
+    @Test
+    void shouldHaveClosedEveryLotWhenCloseAllReturns() throws IOException {
+        Files.writeString(
+                folder.resolve("many.csv"),
+                IntStream.rangeClosed(1, 300)
+                        .mapToObj(lot -> lot + ",Cake " + lot + ",5\n")
+                        .collect(Collectors.joining("", "Lot,Title,Start price\n", "")));
+        desk.run("sell @many.csv --way silent --each 1h --name late");
+        desk.run("clerk late-2 #300 9 5");
+
+        assertThat(desk.run("clerk late-2 close all")).contains("the lots are closed");
+
+        assertThat(desk.run("checkout 9"))
+                .contains("Cake 300", "Total 5.00: unpaid")
+                .doesNotContain("provisional");
+    }
+
+    @Test
+    void shouldKnowABidderOfASingleAuctionWhoHasWonNothing() {
+        desk.run("start lamp --duration 1h --as sam");
+        desk.run("bid lamp-2 100 --as ben");
+        desk.world.run(3_000);
+        assertThat(desk.run("checkout ben")).contains("ben owes nothing so far", "lamp-2", "100.00");
+        desk.run("bid lamp-2 200 --as ada");
+        desk.run("end lamp-2 --as sam");
+        desk.world.run(3_000);
+
+        assertThat(desk.run("checkout Ben")).isEqualTo("ben owes nothing");
+        assertThat(desk.run(REFUSED, "checkout ben --paid cash")).contains("ben owes nothing; take no money");
+        assertThat(desk.run(REFUSED, "checkout benn")).contains("no guest is known");
     }
 
     @Test

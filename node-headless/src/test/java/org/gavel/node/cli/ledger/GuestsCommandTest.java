@@ -173,8 +173,8 @@ class GuestsCommandTest {
 
     @Test
     void shouldMergeTwoBillsAndKeepEachPaddlesNameAndCode() {
-        terminal.run("clerk eve-1 buy 1 4 --as clara");
-        terminal.run("clerk eve-1 buy 2 5 --as clara");
+        terminal.run("clerk eve-1 buy 1 4 --yes --as clara");
+        terminal.run("clerk eve-1 buy 2 5 --yes --as clara");
         terminal.run("guests 5 --email ben@example.org");
         terminal.run(2, "guests --merge 5");
 

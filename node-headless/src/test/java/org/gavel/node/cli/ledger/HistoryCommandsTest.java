@@ -112,21 +112,22 @@ class HistoryCommandsTest {
     }
 
     @Test
-    void shouldPreviewAnUndoForAPaddleButAskNoScript() {
+    void shouldPreviewAnUndoForAPaddleAndRequireYesOfAScript() {
         assertThat(answering("no", "clerk", "sale-1", "#1 4 undo"))
-                .contains("from 400.00", "to 300.00", "nothing was sent");
-        assertThat(answering("yes", "clerk", "sale-1", "#1 4 undo")).doesNotContain("nothing was sent");
+                .contains("from 400.00", "to 300.00", "Nothing was sent");
+        assertThat(answering("yes", "clerk", "sale-1", "#1 4 undo")).doesNotContain("Nothing was sent");
         assertThat(answering("yes", "clerk", "sale-1", "#1 4 undo")).contains("no bid or maximum");
-        assertThat(clerk("#1 3 undo")).doesNotContain("?");
+        assertThat(clerk("#1 3 undo")).contains("--yes");
+        assertThat(run("clerk", "sale-1", "#1 3 undo", "--yes")).doesNotContain("?");
         assertThat(answering("no", "clerk", "sale-1", "#1 2 undo")).contains("from 200.00", "to 100.00");
     }
 
     @Test
     void shouldRemoveBidsOnlyAfterAPreviewAndAYes() {
         assertThat(answering("no", "clerk", "sale-1", "remove-bids 4"))
-                .contains("from 400.00", "to 300.00", "nothing was sent");
+                .contains("from 400.00", "to 300.00", "Nothing was sent");
         assertThat(answering("yes", "clerk", "sale-1", "remove-bids 4")).contains("were removed");
-        assertThat(clerk("remove-bids 4")).contains("has no bid");
+        assertThat(run("clerk", "sale-1", "remove-bids 4", "--yes")).contains("has no bid");
         assertThat(clerk("remove-bids")).contains("name the paddle");
     }
 

@@ -56,7 +56,7 @@ class LedgerCommandsTest {
     }
 
     private void clerk(String sale, String... commands) {
-        Arrays.stream(commands).forEach(command -> succeed("clerk " + sale + " " + command));
+        Arrays.stream(commands).forEach(command -> succeed("clerk --yes " + sale + " " + command));
     }
 
     private List<JsonObject> json(String command) {
@@ -79,7 +79,7 @@ class LedgerCommandsTest {
         assertThat(run("erase-names --yes")).isNotZero();
         assertThat(program.err.toString()).contains("'lots' is still running");
         clerk("evening-1", "next", "passed");
-        run("clerk evening-1 end");
+        run("clerk evening-1 end --yes");
         assertThat(run("erase-names")).isNotZero();
         assertThat(program.err.toString()).contains("1 bill is unpaid", "results --save", "--yes");
 
@@ -97,7 +97,7 @@ class LedgerCommandsTest {
     @Test
     void shouldCorrectALotAndCheckOutItsBuyerAfterTheSale() {
         clerk("evening-1", "next", "passed");
-        run("clerk evening-1 end");
+        run("clerk evening-1 end --yes");
         new Transcript(program)
                 .check(
                         """

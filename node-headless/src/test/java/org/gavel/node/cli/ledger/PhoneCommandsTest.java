@@ -226,11 +226,11 @@ class PhoneCommandsTest {
 
     @Test
     void shouldSayHowToRepairEachBidOfABlockedGuest() throws IOException {
-        terminal.run("clerk eve-1 buy 1 47 --as clara");
+        terminal.run("clerk eve-1 buy 1 47 --yes --as clara");
         Files.writeString(folder.resolve("more.csv"), "lot,title,start price,step\n3,Vase,50,5\n4,Kite,8,1\n");
         terminal.run("sell @more.csv --into eve-1 --as clara");
         terminal.program.input = "max 3 48 200\nbid 3 47 130\nbid 4 47 9\n";
-        terminal.run("clerk eve-1 --as clara");
+        terminal.run("clerk eve-1 --yes --as clara");
         terminal.world.run(3_000);
 
         assertThat(terminal.run("guests --block 47 --as clara"))

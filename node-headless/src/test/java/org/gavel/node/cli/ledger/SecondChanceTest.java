@@ -35,7 +35,7 @@ class SecondChanceTest {
 
     private void closeAfter(String... bids) {
         for (String bid : bids) {
-            desk.run("clerk fair-1 #1 " + bid);
+            desk.run("clerk fair-1 --yes #1 " + bid);
         }
         desk.run("clerk fair-1 close 1");
     }

@@ -28,7 +28,7 @@ class UsedPaddlesTest {
         desk.run("guests 11 Anna");
         desk.run("guests 13 Carl");
         desk.run("clerk fair-1 #1 11 20");
-        desk.run("clerk fair-1 #2 12 30");
+        desk.run("clerk fair-1 #2 12 30 --yes");
         desk.run("clerk fair-1 close all");
     }
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.gavel.node.cli.EmbeddedProgram;
 import org.gavel.node.cli.GavelNode;
 import org.gavel.node.cli.SimulatedHouse;
@@ -41,6 +42,12 @@ final class Replay extends ScriptRunner {
         return step.lines(Detail.PROCESS).isEmpty()
                 ? this::startThread
                 : Launcher.ofProcesses("-cp", System.getProperty("java.class.path"), GavelNode.class.getName());
+    }
+
+    @Override
+    List<String> arguments(Step step) {
+        return Stream.concat(step.arguments().stream(), step.words(Step.Detail.UPGRADE).stream())
+                .toList();
     }
 
     @Override

@@ -100,7 +100,7 @@ abstract class ScriptRunner {
     }
 
     private List<String> attempt(Step step) throws Exception {
-        List<String> arguments = step.arguments().stream().map(this::expand).toList();
+        List<String> arguments = arguments(step).stream().map(this::expand).toList();
         List<String> input = step.lines(Detail.INPUT).stream().map(this::expand).toList();
         return switch (step.action()) {
             case CLUSTER -> {
@@ -146,6 +146,11 @@ abstract class ScriptRunner {
         }
         errors = node.err();
         return node.out();
+    }
+
+    /** Returns the arguments of a step for the version that runs it. */
+    List<String> arguments(Step step) {
+        return step.arguments();
     }
 
     private List<String> run(Step step, List<String> arguments, List<String> input) throws Exception {

@@ -47,6 +47,8 @@ record Step(List<String> source, List<String> recorded) {
         OMIT("omit"),
         /** Sorts output whose order means nothing. */
         SORT("sort"),
+        /** Adds these arguments in a replay, as an upgrade step in the changelog says. */
+        UPGRADE("upgrade"),
         /** Names the fields or kinds of line that have changed on purpose, with an upgrade step in the changelog. */
         DIFFERS("differs");
 

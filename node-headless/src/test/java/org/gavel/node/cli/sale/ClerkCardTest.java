@@ -24,7 +24,7 @@ class ClerkCardTest {
 
     private String script(int exitCode, String... lines) {
         terminal.program.input = String.join("\n", lines) + "\n";
-        return terminal.run(exitCode, "clerk eve-1 --as clara");
+        return terminal.run(exitCode, "clerk eve-1 --as clara" + (terminal.program.interactive ? "" : " --yes"));
     }
 
     @Test
@@ -55,12 +55,12 @@ class ClerkCardTest {
     }
 
     @Test
-    void shouldNotCountTheSoldLotsWhileTheyAreClosing() throws IOException {
+    void shouldCountTheSoldLotsOnceAllAreClosed() throws IOException {
         sell("--way silent --each 1h");
 
         assertThat(script(0, "bid 1 17 130", "bid 2 17 9", "close 2"))
                 .containsPattern("9.00 by paddle 17: (closing|sold)$");
-        assertThat(script(0, "close all")).isEqualTo("the open lots are closing; 'sale eve-1' shows the results");
+        assertThat(script(0, "close all")).isEqualTo("the lots are closed, 2 of 2 lots sold");
     }
 
     @Test

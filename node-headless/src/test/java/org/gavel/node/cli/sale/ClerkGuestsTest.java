@@ -51,7 +51,8 @@ class ClerkGuestsTest {
     void fixingASpellingKeepsOneBill() {
         run("guests", "30", "Sara Jnoes");
         run("charge", "30", "10", "Raffle");
-        assertThat(run("clerk", "sale-1", "name 30 Sara Jones")).contains("Paddle 30 is Sara Jones", "Sara Jnoes");
+        assertThat(run("clerk", "sale-1", "name 30 Sara Jones", "--yes"))
+                .contains("Paddle 30 is Sara Jones", "Sara Jnoes");
         prompt("sale-1", "30", "sold");
         assertThat(run("guests")).contains("Sara Jones", "50.00").doesNotContain("Jnoes");
     }
@@ -61,7 +62,7 @@ class ClerkGuestsTest {
         prompt("sale-1", "name 12 Jon Smyth", "12", "sold", "end", "yes");
         sell();
         String command = "guests \"12 Jon Smyth\" \"John Smith\"";
-        assertThat(run("clerk", "sale-2", "name 12 John Smith")).contains(command);
+        assertThat(run("clerk", "sale-2", "name 12 John Smith", "--yes")).contains(command);
         assertThat(run("guests")).contains(command);
         assertThat(run("guests", "12", "John", "Smith")).contains(command);
         assertThat(run("guests", "12", "Jon", "Smyth", "John", "Smith")).contains(command);

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.gavel.node.cli.Program;
 import org.gavel.node.cli.SimulatedHouse;
+import org.gavel.node.client.prompts.ClerkWorkflow;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,7 +82,7 @@ class ClerkSlipsTest {
             assertThat(program.err)
                     .as(slip)
                     .anyMatch(line -> line.endsWith("(yes/no)"))
-                    .anyMatch(line -> line.startsWith("nothing was sent"));
+                    .anyMatch(line -> line.equals(ClerkWorkflow.DECLINED));
         }
         for (String slip : List.of("extend 2 10", "49 max 120 130", "correct 1 48", "void 1 2")) {
             assertThat(clerk(slip)).as(slip).isEqualTo(2);
@@ -95,7 +96,8 @@ class ClerkSlipsTest {
         sellTheLampAndBidOnTheSofa();
         prompt(true, "#2 undo 48", "no");
         assertThat(String.join("\n", program.err)).contains("#2 48 undo");
-        assertThat(clerk("#2 48 undo")).isZero();
+        assertThat(program.run("clerk", "sale-1", "#2 48 undo", "--as", "clara", "--yes"))
+                .isZero();
     }
 
     private void prompt(boolean atTerminal, String... lines) {
@@ -110,7 +112,7 @@ class ClerkSlipsTest {
     @Test
     void aClerkAtATerminalIsAskedBeforeALikelySlip() {
         sellTheLampAndBidOnTheSofa();
-        prompt(true, "49 1101", "no", "name 47 Anna", "74", "sold", "47", "sold", "yes", "end", "");
+        prompt(true, "49 1101", "no", "name 47 Anna", "74", "no", "47", "sold", "yes", "end", "");
         assertThat(program.err)
                 .filteredOn(line -> line.endsWith("(yes/no)"))
                 .containsExactly(
@@ -124,11 +126,56 @@ class ClerkSlipsTest {
     }
 
     @Test
-    void aScriptIsNeverAskedAndSellsBelowTheReserveOnlyWithAccept() {
+    void aScriptStopsAtADoubtAndSendsNothingAfterIt() {
         sellTheLampAndBidOnTheSofa();
-        prompt(false, "sold", "accept", "next", "49 900", "sold", "reoffer 1", "end");
-        assertThat(program.err).singleElement().asString().contains("'accept' sells it below the reserve");
-        assertThat(program.out).endsWith("sale-1 is finished, 2 of 3 lots sold");
+
+        prompt(false, "49 200", "50 9000", "sold");
+
+        assertThat(program.err)
+                .singleElement()
+                .asString()
+                .contains("'50 9000' and the lines after it were not sent", "ten times", "--yes");
+        assertThat(program.out).containsExactly("lot 2 Sofa, 200.00 by paddle 49: asking 220.00");
+    }
+
+    @Test
+    void aScriptSellsBelowTheReserveWithAccept() {
+        sellTheLampAndBidOnTheSofa();
+        assertThat(clerk("sold")).isEqualTo(2);
+        assertThat(program.err).singleElement().asString().contains("reserve of lot 2 has not been reached", "--yes");
+
+        prompt(false, "accept", "next", "49", "sold", "end");
+
+        assertThat(program.err).isEmpty();
+        assertThat(program.out).endsWith("sale-1 is finished, 3 of 3 lots sold");
+    }
+
+    @Test
+    void aQuestionStaysWhileTheClerkTypesOn() {
+        sellTheLampAndBidOnTheSofa();
+
+        prompt(true, "49 1100", "50 1200", "sold", "yes");
+
+        assertThat(program.err)
+                .contains("One more bid waits for your answer.", "'sold' was not sent. " + ClerkWorkflow.ANSWER_FIRST);
+        assertThat(String.join("\n", program.out))
+                .containsSubsequence("1100.00 by paddle 49", "1200.00 by paddle 50")
+                .doesNotContain(": sold");
+    }
+
+    @Test
+    void theRoomMayOpenLowAndBidHalfAnIncrement() {
+        sellTheLampAndBidOnTheSofa();
+        assertThat(clerk("49 105")).isEqualTo(2);
+
+        prompt(true, "49 105", "yes", "50 105", "accept", "next", "50 1", "yes", "sold");
+
+        assertThat(program.err)
+                .filteredOn(line -> line.endsWith("(yes/no)"))
+                .containsExactly(
+                        "105.00 is below the asking price of 110.00. Record 105.00 by paddle 49 on lot 2? (yes/no)",
+                        "1.00 is below the start price of 2.00. Record 1.00 by paddle 50 on lot 3? (yes/no)");
+        assertThat(program.out).contains("lot 2 Sofa, 105.00 by paddle 49: sold", "lot 3 Jam, 1.00 by paddle 50: sold");
     }
 
     @Test
@@ -140,6 +187,8 @@ class ClerkSlipsTest {
                 "void 3",
                 "accept",
                 "void 2 because she left",
+                "next",
+                "passed",
                 "end",
                 "name 48 Ben");
         assertThat(program.err).singleElement().asString().contains("lot 3 of 'lots' is not sold yet");

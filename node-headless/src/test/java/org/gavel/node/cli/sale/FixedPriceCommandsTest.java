@@ -27,7 +27,7 @@ class FixedPriceCommandsTest {
     }
 
     private String clerk(int exitCode, String line) {
-        return terminal.run(exitCode, "clerk eve-1 --as clara " + line);
+        return terminal.run(exitCode, "clerk eve-1 --yes --as clara " + line);
     }
 
     @Test

@@ -243,7 +243,7 @@ class SaleCommandsTest {
             [4]
             $ clerk hall-1 passed --as clara
             lot 1 Lamp: passed
-            $ clerk hall-1 end --as clara
+            $ clerk hall-1 end --as clara --yes
             hall-1 is finished, 0 of 3 lots sold
             $ sell FILE --way silent --each 2h --name lobby --as clara
             sale lobby-2: 3 lots, silent; the first lot is open for 2:00:00

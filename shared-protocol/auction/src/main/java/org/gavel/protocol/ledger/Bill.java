@@ -17,6 +17,11 @@ public record Bill(Guest guest, String currency, List<ResultRow> purchases, List
         payments = List.copyOf(payments);
     }
 
+    /** Returns the bill of a guest who has bought nothing. */
+    public static Bill empty(Guest guest, String currency) {
+        return new Bill(guest, currency, List.of(), List.of(), List.of());
+    }
+
     public long priceCents() {
         return Amount.sum(purchases, ResultRow::priceCents);
     }

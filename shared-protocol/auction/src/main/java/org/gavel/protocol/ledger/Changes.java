@@ -9,6 +9,7 @@ import org.gavel.protocol.money.AmountNotation;
 import org.gavel.protocol.money.Currencies;
 import org.gavel.protocol.money.TypedAmount;
 import org.gavel.protocol.notation.SaleTitles;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.wire.JsonFields;
 
 /**
@@ -285,7 +286,10 @@ public final class Changes {
             throw new LedgerException(
                     Kind.NOTHING_TO_DO,
                     guest.label() + (paid ? " has already paid" : " owes nothing") + "; take no money"
-                            + ledger.openLotsNote().map(note -> " now. " + note).orElse(""));
+                            + (ledger.leads(guest).isEmpty()
+                                    ? ""
+                                    : " now. The bill is provisional, because the guest is winning "
+                                            + Plurals.count(ledger.leads(guest).size(), "open lot") + "."));
         }
         return payment(guest, method, due);
     }

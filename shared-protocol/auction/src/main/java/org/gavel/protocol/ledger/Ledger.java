@@ -30,12 +30,21 @@ public final class Ledger {
     private final List<LedgerEntry> entries;
     private final List<CheckedIn> checkedIn;
     private final List<Gap> gaps;
+    /** They change with every bid, so nothing is computed from them. */
+    private final List<Lead> leads;
+
     private final Set<Integer> reversed;
     private final Billing billing;
     /** The result of {@link #unmerged}, once it has been asked for. */
     private volatile Ledger unmerged;
 
-    private Ledger(List<SaleResult> sales, List<LedgerEntry> entries, List<CheckedIn> checkedIn, List<Gap> gaps) {
+    private Ledger(
+            List<SaleResult> sales,
+            List<LedgerEntry> entries,
+            List<CheckedIn> checkedIn,
+            List<Gap> gaps,
+            List<Lead> leads) {
+        this.leads = leads;
         this.checkedIn = List.copyOf(checkedIn);
         this.gaps = List.copyOf(gaps);
         this.sales = List.copyOf(sales);
@@ -56,7 +65,9 @@ public final class Ledger {
             List<CheckedIn> checkedIn,
             Set<Integer> reversed,
             Billing billing,
-            List<Gap> gaps) {
+            List<Gap> gaps,
+            List<Lead> leads) {
+        this.leads = leads;
         this.sales = sales;
         this.checkedIn = List.copyOf(checkedIn);
         this.entries = List.copyOf(entries);
@@ -77,12 +88,12 @@ public final class Ledger {
 
     /** Computes the ledger of an event at which guests bid from phones. */
     public static Ledger of(List<SaleResult> sales, List<LedgerEntry> entries, List<CheckedIn> checkedIn) {
-        return new Ledger(sales, entries, checkedIn, List.of());
+        return new Ledger(sales, entries, checkedIn, List.of(), List.of());
     }
 
     /**
-     * Returns what {@link #of} computes from these arguments, with this ledger's gaps. If only entries were added, it
-     * usually computes only the rows and bills that they touch.
+     * Returns what {@link #of} computes from these arguments, with this ledger's gaps and leads. If only entries were
+     * added, it usually computes only the rows and bills that they touch.
      */
     public Ledger updated(List<SaleResult> newSales, List<LedgerEntry> newEntries, List<CheckedIn> newCheckedIn) {
         boolean isContinued = newEntries.size() >= entries.size()
@@ -93,7 +104,7 @@ public final class Ledger {
             return this;
         }
         return (isContinued ? continuedTo(newEntries, newCheckedIn) : Optional.<Ledger>empty())
-                .orElseGet(() -> new Ledger(newSales, newEntries, newCheckedIn, gaps));
+                .orElseGet(() -> new Ledger(newSales, newEntries, newCheckedIn, gaps, leads));
     }
 
     /** Returns this ledger as it would be after one more entry. */
@@ -134,7 +145,7 @@ public final class Ledger {
             allReversed = newlyReversed;
             allReversed.addAll(reversed);
         }
-        return Optional.of(new Ledger(sales, all, newCheckedIn, allReversed, revision.finish(), gaps));
+        return Optional.of(new Ledger(sales, all, newCheckedIn, allReversed, revision.finish(), gaps, leads));
     }
 
     /**
@@ -148,7 +159,42 @@ public final class Ledger {
 
     /** Returns this ledger with these reasons why it may be incomplete, in place of its own. */
     public Ledger withGaps(List<Gap> found) {
-        return found.equals(gaps) ? this : new Ledger(sales, entries, checkedIn, reversed, billing, found);
+        return found.equals(gaps) ? this : new Ledger(sales, entries, checkedIn, reversed, billing, found, leads);
+    }
+
+    /** Returns this ledger with these high bids on open lots, in place of its own. */
+    public Ledger withLeads(List<Lead> found) {
+        return found.equals(leads)
+                ? this
+                : new Ledger(sales, entries, checkedIn, reversed, billing, gaps, List.copyOf(found));
+    }
+
+    /** Returns the open lots that this guest is winning. While there is one, the guest's bills are provisional. */
+    public List<Lead> leads(Guest guest) {
+        Guest own = guest(guest.reference()).orElse(guest);
+        return billedLeads()
+                .filter(lead -> leader(lead).map(own::equals).orElseGet(() -> lead.bidder()
+                        .id()
+                        .equals(own.reference().id())))
+                .toList();
+    }
+
+    /** Returns how many guests are winning open lots. */
+    public long leaderCount() {
+        return billedLeads()
+                .map(lead ->
+                        leader(lead).map(Guest::reference).orElse(lead.bidder()).key())
+                .distinct()
+                .count();
+    }
+
+    private Stream<Lead> billedLeads() {
+        return leads.stream().filter(lead -> !isExcluded(lead.saleId()));
+    }
+
+    /** A single auction's high bidder is a guest only if something else mentions them. */
+    private Optional<Guest> leader(Lead lead) {
+        return guest(lead.bidder()).or(() -> guestWithId(lead.bidder().id()));
     }
 
     /** Returns true if purchases, entries or guests may be missing, as when the cluster has no quorum. */
@@ -193,7 +239,8 @@ public final class Ledger {
                         .toList(),
                 entries,
                 checkedIn,
-                gaps);
+                gaps,
+                leads);
     }
 
     /** Prepares new entries, and checks them against this ledger. */
@@ -216,20 +263,6 @@ public final class Ledger {
         return sales;
     }
 
-    /** Returns a sentence for the desk while guests can still win open lots, so that their bills may grow. */
-    public Optional<String> openLotsNote() {
-        List<SaleResult> open = sales.stream()
-                .filter(sale -> !isExcluded(sale.saleId()))
-                .filter(sale ->
-                        sale.lots().stream().anyMatch(lot -> lot.state() == SaleResult.State.OPEN && !lot.fixedPrice()))
-                .toList();
-        String others = open.size() > 1 ? " and " + (open.size() - 1) + " more" : "";
-        return open.stream()
-                .findFirst()
-                .map(first -> "Bidding is still open in " + saleName(first.saleId()) + others
-                        + ", and a lot is billed only when it closes.");
-    }
-
     public boolean isExcluded(String saleId) {
         return billing.excludedBy.containsKey(saleId);
     }
@@ -250,7 +283,8 @@ public final class Ledger {
                             .filter(one -> !(one.change() instanceof Change.Merge))
                             .toList(),
                     checkedIn,
-                    gaps);
+                    gaps,
+                    leads);
         }
         return billing.hasMerges ? unmerged : this;
     }
@@ -672,11 +706,12 @@ public final class Ledger {
                 && isSame(entries, that.entries)
                 && isSame(sales, that.sales)
                 && isSame(checkedIn, that.checkedIn)
-                && gaps.equals(that.gaps);
+                && gaps.equals(that.gaps)
+                && leads.equals(that.leads);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(sales, entries, checkedIn, gaps);
+        return Objects.hash(sales, entries, checkedIn, gaps, leads);
     }
 }

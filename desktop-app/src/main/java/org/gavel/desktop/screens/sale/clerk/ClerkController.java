@@ -1,43 +1,37 @@
 package org.gavel.desktop.screens.sale.clerk;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
-import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.Failures;
+import org.gavel.desktop.model.items.MoneyFormat;
+import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.screens.sale.SaleModel;
-import org.gavel.node.client.prompts.ClerkQuestion;
-import org.gavel.node.client.prompts.RemovalSentences;
+import org.gavel.node.client.prompts.Assessment;
+import org.gavel.node.client.prompts.ClerkEntry;
+import org.gavel.node.client.prompts.ClerkWorkflow;
 import org.gavel.node.text.ClerkInput;
 import org.gavel.protocol.auction.RemovalPreview;
-import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.money.AmountNotation;
 
 /**
- * Sends a clerk's commands to the sale and keeps the answer to the last one. The clerk need not wait for answers,
- * because commands are applied in the order in which they were sent.
+ * Connects the clerk's line and keys to a {@link ClerkWorkflow}, and keeps the answer to the last command. The clerk
+ * need not wait for answers, because commands are applied in the order in which they were sent.
  *
- * <p>A command that is probably a slip is held back with a question. Only a line that says yes sends it. Until the
- * clerk answers, Enter alone and the single-key commands do nothing, so that a clerk who has not looked up can neither
- * confirm the slip nor sell the lot without the bid.
+ * <p>While a question is open, Enter alone and the single-key commands do nothing, so that a clerk who has not looked
+ * up can neither confirm the slip nor sell the lot without the bid.
  */
 final class ClerkController {
-    private static final List<String> YES = List.of("y", "yes");
-    private static final List<String> NO = List.of("n", "no");
-
     private final BiFunction<String, SaleWord, CompletableFuture<BidResult>> house;
     private final BiFunction<String, SaleWord, CompletableFuture<RemovalPreview>> previews;
     private final Executor ui;
@@ -45,19 +39,12 @@ final class ClerkController {
     private final LongSupplier clockMs;
     private final Runnable changed;
     private final DisplayedPrice askingPrice = new DisplayedPrice();
-    private SaleModel sale;
+    /** A question waits for its answer while the clerk looks at another sale. */
+    private final Map<String, SaleDesk> desks = new HashMap<>();
+
+    private SaleDesk desk;
     private SaleWord last = SaleWord.clerk();
-    /** The command that waits for the answer to its question, or null. */
-    private SaleWord held;
-    /** Says how the line of that command was read if it was ambiguous, or what a removal or an undo would do. */
-    private String doubt = "";
-
-    /** The purchases of the same line that follow the held one. */
-    private final Deque<SaleWord> following = new ArrayDeque<>();
-
-    /** Whether the latest line sells to several paddles. */
-    private boolean isOfSeveral;
-    /** The answers to the commands of the latest line, which are shown together. */
+    /** The answers to the commands of the latest line, and of those that waited with it. They are shown together. */
     private Replies replies = new Replies();
 
     private String answer = "";
@@ -90,21 +77,11 @@ final class ClerkController {
     }
 
     void follow(SaleModel now) {
-        if (sale != null && !sale.info().saleId().equals(now.info().saleId())) {
-            held = null;
+        SaleDesk before = desk;
+        desk = desks.computeIfAbsent(now.info().saleId(), id -> new SaleDesk());
+        desk.sale = now;
+        if (before != desk) {
             answer = "";
-        }
-        sale = now;
-        if (held != null && question().isEmpty()) {
-            String lapse = "The sale changed before you answered. " + unsent();
-            held = null;
-            replies.failed = true;
-            replies.sentences.add(
-                    isOfSeveral
-                            ? lapse
-                            : "Nothing was sent, because the sale changed before you answered. Enter the command again.");
-            answer = String.join(" ", replies.sentences);
-            failed = true;
         }
         LotInfo front = now.info().inFront();
         long cents = front != null && front.isOpen() ? front.minimumCents() : -1;
@@ -115,16 +92,9 @@ final class ClerkController {
         }
     }
 
-    /** Returns the question that waits for an answer. Its figures follow the sale. */
-    Optional<ClerkQuestion> question() {
-        return held == null
-                ? Optional.empty()
-                : ClerkQuestion.before(
-                        held,
-                        doubt,
-                        sale.info().withGuestNames(sale.guestNames()),
-                        sale.guestNames(),
-                        sale.money()::format);
+    /** Returns the question that waits for an answer. */
+    Optional<Assessment> question() {
+        return desk.workflow.question();
     }
 
     /** Returns the answer to the last command, or an empty string if there is nothing to report. */
@@ -143,18 +113,16 @@ final class ClerkController {
      * @return false if the line is invalid and should stay in the field for correction
      */
     boolean type(String typed) {
-        String text = typed.strip().toLowerCase(Locale.ROOT);
-        if (held != null && (text.isEmpty() || Character.isLetter(text.charAt(0)))) {
-            if (YES.contains(text) || NO.contains(text)) {
-                reply(YES.contains(text));
-            }
+        if (typed.isBlank()) {
+            return true;
+        }
+        if (question().isPresent() && Character.isLetter(typed.strip().charAt(0))) {
+            ClerkWorkflow.answerIn(typed)
+                    .ifPresentOrElse(this::reply, () -> answered(ClerkWorkflow.ANSWER_FIRST, true));
             return true;
         }
         try {
-            if (!text.isEmpty()) {
-                ClerkInput.Reading line = ClerkLine.read(typed, sale, askingPrice.intended(clockMs.getAsLong()));
-                submit(line.commands(), line.doubt());
-            }
+            enter(ClerkLine.read(typed, desk.sale, askingPrice.intended(clockMs.getAsLong())));
             return true;
         } catch (IllegalArgumentException e) {
             answered(e.getMessage(), true);
@@ -164,133 +132,106 @@ final class ClerkController {
 
     /** Sends the key's command, and returns false if the key does nothing at present. */
     boolean press(ClerkKey key) {
-        boolean applies = held == null && key.appliesTo(sale);
+        boolean applies = question().isEmpty() && key.appliesTo(desk.sale);
         if (applies) {
-            submit(key.command(sale));
+            submit(key.command(desk.sale));
         }
         return applies;
     }
 
     /** Answers the question, if there is one. */
     void reply(boolean yes) {
-        question().ifPresent(question -> {
-            held = null;
-            if (yes) {
-                send(question.confirmed());
-            } else {
-                replied(
-                        replies,
-                        isOfSeveral
-                                ? "Paddle " + question.confirmed().paddle() + " was left out."
-                                : "Cancelled. Nothing was sent.",
-                        true);
-            }
-            proceed();
-        });
+        if (question().isPresent()) {
+            answer = String.join(" ", replies.sentences);
+            failed = replies.failed;
+            desk.workflow.answer(yes);
+            changed.run();
+        }
     }
 
-    /** Sends a command, or holds it back with a question. It replaces a command that was held back. */
+    /** Sends a command, or holds it back with a question. */
     void submit(SaleWord command) {
-        submit(List.of(command), "");
+        enter(new ClerkInput.Reading(command, "", List.of()));
     }
 
-    private void submit(List<SaleWord> commands, String doubtAboutLine) {
-        String dropped = held != null && (isOfSeveral || !correctsHeld(commands)) ? unsent() : "";
-        held = null;
-        isOfSeveral = commands.size() > 1;
-        doubt = doubtAboutLine;
-        following.clear();
-        following.addAll(commands);
-        replies = new Replies();
-        answer = "";
-        failed = false;
-        if (!dropped.isEmpty()) {
-            replied(replies, dropped, true);
+    private void enter(ClerkInput.Reading line) {
+        if (!desk.workflow.accepts(line)) {
+            answered("Nothing was sent. " + ClerkWorkflow.ANSWER_FIRST, true);
+        } else if (question().isPresent()) {
+            desk.workflow.enter(line);
+            answered(desk.workflow.backlog(), true);
+        } else {
+            replies = new Replies();
+            answer = "";
+            failed = false;
+            desk.workflow.enter(line);
+            changed.run();
         }
-        proceed();
-    }
-
-    private boolean correctsHeld(List<SaleWord> commands) {
-        return commands.stream()
-                .anyMatch(next -> next.action() == held.action()
-                        && next.paddle() == held.paddle()
-                        && Objects.equals(next.lot(), held.lot()));
-    }
-
-    /** Names the paddles of the line that wait for the answer to a question. */
-    private String unsent() {
-        if (held.paddle() == 0) {
-            return "Your previous command was cancelled.";
-        }
-        return Stream.concat(Stream.of(held), following.stream())
-                .map(command -> Integer.toString(command.paddle()))
-                .collect(Collectors.joining(", ", "Nothing was sent for paddle ", " on lot " + held.lot() + "."));
-    }
-
-    /** Sends the line's remaining commands, up to one that has a question. */
-    private void proceed() {
-        while (held == null && !following.isEmpty()) {
-            held = following.poll();
-            if (question().isEmpty()) {
-                SaleWord command = held;
-                held = null;
-                send(command);
-            } else if (held.action() == SaleAction.REMOVE_BIDS) {
-                preview(RemovalSentences::summary);
-            } else if (RemovalSentences.isUndoOfBid(held, sale.info())) {
-                preview(RemovalSentences::undoSummary);
-            }
-        }
-        changed.run();
-    }
-
-    private void preview(BiFunction<RemovalPreview, LongFunction<String>, String> wording) {
-        Replies line = replies;
-        doubt = "Looking up the bids…";
-        previews.apply(sale.info().saleId(), held)
-                .whenCompleteAsync(
-                        (preview, failure) -> {
-                            if (line == replies) {
-                                doubt = failure == null
-                                        ? wording.apply(preview, sale.money()::format)
-                                        : "The bids could not be looked up: " + Failures.message(failure) + ".";
-                                changed.run();
-                            }
-                        },
-                        ui);
-    }
-
-    private void send(SaleWord command) {
-        inFlight++;
-        last = command;
-        SaleModel target = sale;
-        Replies line = replies;
-        String whose = isOfSeveral ? "Paddle " + command.paddle() + ": " : "";
-        house.apply(sale.info().saleId(), command)
-                .whenCompleteAsync(
-                        (result, failure) -> {
-                            inFlight--;
-                            if (failure != null) {
-                                replied(line, whose + Failures.message(failure), true);
-                            } else {
-                                replied(
-                                        line,
-                                        ClerkAnswers.of(target, command, result, appClock.now()),
-                                        !result.accepted());
-                            }
-                        },
-                        ui);
     }
 
     private void replied(Replies line, String sentence, boolean isError) {
         line.sentences.add(sentence);
         line.failed |= isError;
-        answered(String.join(" ", line.sentences), line.failed);
+        answered(String.join(" ", line.sentences).strip(), line.failed);
     }
 
     private void answered(String sentence, boolean isError) {
         answer = sentence;
         failed = isError;
         changed.run();
+    }
+
+    /** Serves the workflow of one sale. */
+    private final class SaleDesk implements ClerkWorkflow.Desk {
+        private final ClerkWorkflow workflow = new ClerkWorkflow(this);
+        private SaleModel sale;
+
+        @Override
+        public ClerkEntry entry(SaleWord command, String ambiguity) {
+            return sale.entry(command, ambiguity);
+        }
+
+        @Override
+        public AmountNotation notation() {
+            return MoneyFormat.notation();
+        }
+
+        @Override
+        public CompletableFuture<RemovalPreview> preview(SaleWord command) {
+            return previews.apply(sale.info().saleId(), command).whenCompleteAsync((preview, failure) -> {}, ui);
+        }
+
+        @Override
+        public void send(ClerkWorkflow.Step step, SaleWord command) {
+            inFlight++;
+            last = command;
+            SaleModel target = sale;
+            Replies line = replies;
+            String whose = step.isOfSeveral() ? "Paddle " + command.paddle() + ": " : "";
+            house.apply(sale.info().saleId(), command)
+                    .whenCompleteAsync(
+                            (result, failure) -> {
+                                inFlight--;
+                                if (failure != null) {
+                                    replied(line, whose + Failures.message(failure), true);
+                                } else {
+                                    replied(
+                                            line,
+                                            ClerkAnswers.of(target, command, result, appClock.now()),
+                                            !result.accepted());
+                                }
+                            },
+                            ui);
+        }
+
+        @Override
+        public void leaveOut(ClerkWorkflow.Step step, String why) {
+            replied(replies, LedgerModel.sentence(why), true);
+        }
+
+        @Override
+        public void onQuestionChanged() {
+            changed.run();
+        }
     }
 }

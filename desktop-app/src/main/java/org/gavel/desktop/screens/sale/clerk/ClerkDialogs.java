@@ -1,7 +1,6 @@
 package org.gavel.desktop.screens.sale.clerk;
 
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -9,6 +8,7 @@ import java.util.function.UnaryOperator;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.TextField;
 import org.gavel.desktop.feed.Failures;
+import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.screens.sale.LotRow;
 import org.gavel.desktop.screens.sale.SaleModel;
@@ -18,7 +18,7 @@ import org.gavel.desktop.ui.Dialogs.Question;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.node.client.ClerkCommands;
-import org.gavel.node.client.prompts.ClerkQuestion;
+import org.gavel.node.client.prompts.Assessment;
 import org.gavel.node.text.ClosingSentences;
 import org.gavel.node.text.Durations;
 import org.gavel.protocol.auction.Item;
@@ -242,10 +242,8 @@ public final class ClerkDialogs {
                     "A lot is still open", "On the Clerk tab, press S to sell it or P to pass it. Then end the sale."));
             return;
         }
-        String text = ClerkQuestion.before(
-                        SaleWord.end(), sale.get().info(), Map.of(), sale.get().money()::format)
-                .map(ClerkQuestion::text)
-                .orElse("No more bids will be accepted. The results are kept.");
+        Assessment end = sale.get().entry(SaleWord.end(), "").assess(MoneyFormat.notation());
+        String text = end.isDoubtful() ? end.reasons() : "No more bids will be accepted. The results are kept.";
         Dialogs.confirm(
                 desk, new Question(Ids.Sale.END_QUESTION, "End the sale?", text, "End sale", CANCEL), this::sendEnd);
     }

@@ -7,7 +7,7 @@ import javafx.scene.control.Label;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.ReadingOrder;
-import org.gavel.node.client.prompts.ClerkQuestion;
+import org.gavel.node.client.prompts.Assessment;
 
 /** Shows a question below the clerk's input line. It never takes the focus, so that the clerk answers in that line. */
 final class ClerkQuestionBox extends VBox {
@@ -32,7 +32,7 @@ final class ClerkQuestionBox extends VBox {
         no.setOnAction(event -> onReply.accept(false));
     }
 
-    void show(ClerkQuestion question) {
+    void show(Assessment question) {
         text.setText(ReadingOrder.leftToRight(question.text()));
         yes.setText(question.action() + "  Y Enter");
     }

@@ -7,6 +7,8 @@ import org.gavel.protocol.client.requests.RoomPaddles;
 /** Keeps a sale supplied with the corrections that other desks may enter, and for the staff with paddles and names. */
 final class GuestNames {
     private static final long PERIOD_MS = 15_000;
+    /** A clerk is asked about a paddle that is unknown or blocked, and so must follow the other desks closely. */
+    private static final long CLERK_PERIOD_MS = 3_000;
 
     private final Desk desk;
     private SaleModel asked;
@@ -21,7 +23,7 @@ final class GuestNames {
         long nowMs = desk.view().get().nowMs();
         boolean isStaff = sale.isClerk() || desk.event().isPresent();
         if ((isStaff || sale.isKnown() && sale.info().mayBeCorrected())
-                && (sale != asked || nowMs - askedMs >= PERIOD_MS)) {
+                && (sale != asked || nowMs - askedMs >= (sale.isClerk() ? CLERK_PERIOD_MS : PERIOD_MS))) {
             asked = sale;
             askedMs = nowMs;
             desk.house()
@@ -29,7 +31,7 @@ final class GuestNames {
                     .thenAcceptAsync(
                             ledger -> {
                                 sale.guests(isStaff ? RoomPaddles.names(ledger) : sale.guestNames());
-                                sale.corrections(ledger);
+                                sale.ledger(ledger);
                             },
                             desk.ui());
         }

@@ -2,6 +2,8 @@ package org.gavel.desktop.screens.sale.results;
 
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import javafx.scene.control.TextField;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.ledger.DoubtDialog;
@@ -9,7 +11,9 @@ import org.gavel.desktop.screens.ledger.FormDialog;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
+import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.NextBidder;
+import org.gavel.node.client.prompts.Entry;
 import org.gavel.node.client.prompts.LedgerChanges;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.ledger.Change;
@@ -43,9 +47,18 @@ final class LotCorrections {
 
     private void confirm(Ledger ledger, Change change, Runnable record) {
         desk.notifyFailure(
-                LedgerChanges.read(desk.house(), ledger, change)
-                        .thenAcceptAsync(entry -> DoubtDialog.confirm(desk, entry, record), desk.ui()),
-                NOT_CONFIRMED);
+                confirm(desk.house(), desk.ui(), DoubtDialog.on(desk), ledger, change, record), NOT_CONFIRMED);
+    }
+
+    /** Reads the lot's sale, and runs {@code record} unless the change has a doubt that the user does not confirm. */
+    static CompletableFuture<Void> confirm(
+            AuctionHouse house,
+            Executor ui,
+            BiConsumer<Entry, Runnable> user,
+            Ledger ledger,
+            Change change,
+            Runnable record) {
+        return LedgerChanges.read(house, ledger, change).thenAcceptAsync(entry -> user.accept(entry, record), ui);
     }
 
     private static String buyerText(ResultRow row) {

@@ -192,7 +192,7 @@ public final class ResultsPane extends VBox implements SaleTab {
         Ledger ledger = source.ledger();
         boolean known = isKnown();
         if (known) {
-            sale.corrections(ledger);
+            sale.ledger(ledger);
         }
         PlainTables.fill(table, known ? by.getValue().rows(ledger, sale.info()) : List.of(), row -> row.get(0));
         BiddingStyles.set(checkout, "button", known && sale.isOver() ? "accent" : "plain");

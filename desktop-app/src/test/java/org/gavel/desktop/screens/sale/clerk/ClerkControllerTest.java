@@ -10,11 +10,12 @@ import java.util.stream.Stream;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.testing.ManualClock;
 import org.gavel.desktop.testing.SampleSale;
-import org.gavel.node.client.prompts.ClerkQuestion;
+import org.gavel.node.client.prompts.Assessment;
 import org.gavel.protocol.auction.RemovalPreview;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ReportedOutcome;
+import org.gavel.protocol.client.SaleInfoBuilder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -108,8 +109,9 @@ class ClerkControllerTest {
     @Test
     void shouldKeepALatePreviewOutOfTheNextQuestion() {
         clerk.type("remove-bids 17");
+        clerk.type("n");
         clerk.type("17 900");
-        ClerkQuestion asked = clerk.question().orElseThrow();
+        Assessment asked = clerk.question().orElseThrow();
 
         preview.complete(new RemovalPreview(List.of(), List.of()));
 
@@ -117,25 +119,54 @@ class ClerkControllerTest {
     }
 
     @Test
-    void shouldDropTheBidAfterANoOrACorrectedLine() {
+    void shouldDropTheBidAfterANoAndSendTheCorrectedLine() {
         clerk.type("17 900");
         clerk.type("n");
         assertThat(clerk.answer()).startsWith("Cancelled");
+
         clerk.type("17 900");
         clerk.type("17 90");
+        clerk.type("n");
+
         assertThat(clerk.question()).isEmpty();
         assertThat(sent).containsExactly(SaleWord.bid("1", 9_000, 17));
-        assertThat(clerk.isError()).isFalse();
     }
 
     @Test
-    void shouldSayThatAnUnansweredBidIsDroppedWhenAnotherPaddleBids() {
+    void shouldKeepTheQuestionWhileFurtherBidsWaitBehindIt() {
         clerk.type("17 900");
         clerk.type("18 90");
+        clerk.type("19 95");
+        assertThat(clerk.answer()).isEqualTo("2 more bids wait for your answer.");
+        clerk.type("/sold");
 
-        assertThat(sent).containsExactly(SaleWord.bid("1", 9_000, 18));
-        assertThat(clerk.answer()).isEqualTo("Nothing was sent for paddle 17 on lot 1.");
-        assertThat(clerk.isError()).isTrue();
+        assertThat(sent).isEmpty();
+        assertThat(clerk.answer()).contains("Nothing was sent", "Answer the question first");
+        assertThat(clerk.question().orElseThrow().text()).contains("paddle 17");
+        clerk.type("y");
+        assertThat(sent).extracting(SaleWord::paddle).containsExactly(17, 18, 19);
+    }
+
+    @Test
+    void shouldKeepAQuestionWhileAnotherSaleIsShown() {
+        SaleModel other = new SaleModel(SampleSale.ME, "", 0, false);
+        other.update(List.of(), SaleInfoBuilder.aSale("other-2", "Other").build(), 0);
+        clerk.type("17 900");
+
+        clerk.follow(other);
+        assertThat(clerk.question()).isEmpty();
+        clerk.follow(sale);
+
+        assertThat(clerk.question()).isPresent();
+    }
+
+    @Test
+    void shouldSendABidBelowTheAskingPriceOnlyOnceItIsConfirmed() {
+        clerk.type("17 5");
+        assertThat(clerk.question().orElseThrow().text()).contains("below the start price");
+        clerk.type("y");
+
+        assertThat(sent).containsExactly(SaleWord.bid("1", 500, 17).belowAsking());
     }
 
     @Test
@@ -173,27 +204,26 @@ class ClerkControllerTest {
     }
 
     @Test
-    void shouldNameTheBuyersThatTheNextLineLeavesOut() {
+    void shouldLoseNoBuyerToTheNextLine() {
         sellTicketsUpToAnUnknownPaddle();
 
         clerk.type("#1 5 buy");
+        clerk.type("y");
 
-        assertThat(clerk.answer()).isEqualTo("Nothing was sent for paddle 88, 13 on lot 1.");
-        assertThat(clerk.isError()).isTrue();
+        assertThat(sent).extracting(SaleWord::paddle).containsExactly(5, 88, 13, 5);
     }
 
     @Test
-    void shouldNotAskForTheWholeLineAgainOnceAPartWasSent() {
+    void shouldKeepAQuestionWhoseDoubtHasGone() {
         sellTicketsUpToAnUnknownPaddle();
-
         sale.guests(Map.of(5, "Mika", 13, "Noa", 88, "Ada"));
         clerk.follow(sale);
 
-        assertThat(clerk.answer())
-                .contains("Nothing was sent for paddle 88, 13")
-                .doesNotContain("again");
+        assertThat(sent).hasSize(1);
+        clerk.type("y");
+        assertThat(sent).extracting(SaleWord::paddle).containsExactly(5, 88, 13);
         answer.completeExceptionally(new IllegalStateException("no answer"));
-        assertThat(clerk.answer()).contains("Paddle 5: ");
+        assertThat(clerk.answer()).contains("Paddle 5: ", "Paddle 88: ");
     }
 
     @Test
@@ -207,13 +237,15 @@ class ClerkControllerTest {
     }
 
     @Test
-    void shouldWithdrawAQuestionWhoseLotHasClosed() {
+    void shouldNotMoveAConfirmedBidToTheNextLot() {
         clerk.type("17 900");
         lots.end(1, "passed").open(2);
         follow();
+
+        assertThat(clerk.question().orElseThrow().text()).contains("on lot 1");
         clerk.reply(true);
-        assertThat(sent).isEmpty();
-        assertThat(clerk.answer()).startsWith("Nothing was sent");
+
+        assertThat(sent).containsExactly(SaleWord.bid("1", 90_000, 17));
     }
 
     @Test

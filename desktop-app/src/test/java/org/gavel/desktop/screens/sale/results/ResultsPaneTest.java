@@ -63,7 +63,7 @@ class ResultsPaneTest {
         sale.update(List.of(), lots.state("finished").info(), 0);
         FakeLedger books = new FakeLedger(SaleResults.of(lots.info()));
 
-        sale.corrections(books.append(books.ledger().changes().correct("evening-1", "2", 8, "Cem", 90_00L), ""));
+        sale.ledger(books.append(books.ledger().changes().correct("evening-1", "2", 8, "Cem", 90_00L), ""));
 
         ItemView card = LotViews.item(sale, sale.row("2"), Photo.NONE, false, 0);
         assertThat(card.badge()).isEqualTo(Badge.SOLD);

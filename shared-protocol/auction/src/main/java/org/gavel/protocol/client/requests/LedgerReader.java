@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.client.view.Leads;
 import org.gavel.protocol.client.view.SaleResults;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.ledger.Amount;
@@ -24,6 +25,7 @@ import org.gavel.protocol.ledger.CheckedIn;
 import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.Gap;
 import org.gavel.protocol.ledger.LabCurrency;
+import org.gavel.protocol.ledger.Lead;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.SaleResult;
@@ -68,7 +70,7 @@ public final class LedgerReader {
     private record Part(SaleResult result, Gap gap) {}
 
     /** The last state of a sale that was read, and its result. */
-    private record Known(SaleInfo sale, SaleResult result) {
+    private record Known(SaleInfo sale, SaleResult result, List<Lead> leads) {
         /** Returns true if only the clock has moved on. A session then returns the same lists, so this is quick. */
         boolean isStill(SaleInfo now) {
             return now.position().seq() == sale.position().seq()
@@ -295,8 +297,19 @@ public final class LedgerReader {
                     "The cluster has forgotten its oldest " + (forgotten == 1 ? "auction" : forgotten + " auctions")
                             + ", so those purchases are missing from the bills. Use results that were saved earlier."));
         }
-        last = current.withGaps(gaps);
+        last = current.withGaps(gaps)
+                .withLeads(page.auctions().stream()
+                        .flatMap(auction -> leads(auction).stream())
+                        .toList());
         return last;
+    }
+
+    private List<Lead> leads(AuctionInfo auction) {
+        if (!auction.isSale()) {
+            return Leads.of(auction);
+        }
+        Known sale = known.get(auction.group());
+        return sale == null || auction.status().isCalledOff() ? List.of() : sale.leads();
     }
 
     private CompletableFuture<Part> part(AuctionInfo auction, boolean withoutLots) {
@@ -357,7 +370,7 @@ public final class LedgerReader {
         }
         return known.merge(
                         auction.group(),
-                        new Known(sale, SaleResults.of(sale)),
+                        new Known(sale, SaleResults.of(sale), Leads.of(sale)),
                         (old, fresh) -> fresh.result().finished()
                                         || !old.result().finished()
                                                 && sale.position().seq()

@@ -9,6 +9,7 @@ import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.Recomputed;
+import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
@@ -163,7 +164,13 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
     /** Whatever is said to a sale of many lots; a bidder joins first. */
     public CompletableFuture<BidResult> say(SaleWord word) {
         boolean joinsFirst = !word.isClerks();
-        return submit(Command.of(word.sentAt(context.host().wallClockMs()), context.settings().name()), joinsFirst);
+        CompletableFuture<BidResult> answer = submit(Command.of(word.sentAt(context.host().wallClockMs()), context.settings().name()), joinsFirst);
+        return word.action() == SaleAction.CLOSE_LOTS ? answer.thenCompose(this::afterClosing) : answer;
+    }
+
+    /** Holds back the answer to a close until its lots are sold or passed, so that bills saved next have them all. */
+    private CompletableFuture<BidResult> afterClosing(BidResult result) {
+        return result.accepted() && !isEnded() ? views.whenClosed(result.seq()).thenApply(closed -> result) : CompletableFuture.completedFuture(result);
     }
 
     /** @param note null for none */

@@ -18,6 +18,9 @@ import org.gavel.protocol.identity.Uid;
 
 /** Answers requests for a sale or a quote from the session's replica, and tells the listeners when it has changed. */
 final class ReplicaViews {
+    /** A sale ends about one lot per round trip, so this long without an entry means that it is interrupted. */
+    private static final long CLOSING_STALL_MS = 3_000;
+
     private final String auctionId;
     private final Uid bidder;
     private final Host host;
@@ -25,6 +28,7 @@ final class ReplicaViews {
     private final LogReplica replica;
     private final AuctionState state;
     private final List<CompletableFuture<SaleInfo>> salesAsked = new ArrayList<>();
+    private final List<Closing> closings = new ArrayList<>();
     private final List<CompletableFuture<Quote>> quotesAsked = new ArrayList<>();
     private final LotInfoCache lots = new LotInfoCache();
     /** The sale as of the replica's last change, or null. Until the next change, only its clock moves. */
@@ -53,6 +57,7 @@ final class ReplicaViews {
         last = null;
         onAuctionTime(state.timeMs());
         answerQuotes();
+        answerClosings();
         changed();
     }
 
@@ -84,6 +89,44 @@ final class ReplicaViews {
         quotesAsked.add(answer);
         answerQuotes();
         return answer;
+    }
+
+    /** A wait for the lots that the entry with this number has closed. */
+    private record Closing(long seq, CompletableFuture<Void> done) {}
+
+    /** Completes once the lots that an entry has closed are sold or passed, or once the sale makes no progress. */
+    CompletableFuture<Void> whenClosed(long seq) {
+        Closing closing = new Closing(seq, new CompletableFuture<>());
+        closings.add(closing);
+        answerClosings();
+        giveUpIfStalled(closing);
+        return closing.done;
+    }
+
+    private void giveUpIfStalled(Closing closing) {
+        if (closing.done.isDone()) {
+            return;
+        }
+        long seq = replica.commandIndex();
+        Host.Cancellable check = host.schedule(CLOSING_STALL_MS, () -> {
+            if (replica.commandIndex() == seq) {
+                closings.remove(closing);
+                closing.done.complete(null);
+            }
+            giveUpIfStalled(closing);
+        });
+        closing.done.thenRun(check::cancel);
+    }
+
+    private void answerClosings() {
+        if (!closings.isEmpty() && (state.phase().isOver() || state.dueAtMs() > state.timeMs())) {
+            List<Closing> closed = closings.stream()
+                    .filter(one -> one.seq <= replica.commandIndex())
+                    .toList();
+            closings.removeAll(closed);
+            // The state is read only after the entries of this iteration have been applied.
+            host.atEndOfPass(() -> closed.forEach(one -> one.done.complete(null)));
+        }
     }
 
     /** Notifies listeners once per event-loop iteration, however many entries arrived. */
@@ -177,6 +220,7 @@ final class ReplicaViews {
      * @param failure the error to report, or null if the auction is over
      */
     void end(ClientException failure) {
+        drain(closings).forEach(closing -> closing.done.complete(null));
         for (CompletableFuture<Quote> asked : drain(quotesAsked)) {
             if (failure == null) {
                 asked.complete(Quote.UNKNOWN);
