@@ -169,7 +169,7 @@ public final class ClerkCommand extends BidderCommand {
     private int readCommands(AuctionHouse house, SaleInfo first) {
         if (context.interactive()) {
             context.lines().err("'help' lists the clerk commands");
-            show(ClerkReplies.currentLot(first));
+            show(ClerkReplies.currentLot(ledger.current(first)));
             house.watch(sale, new AuctionListener() {
                 @Override
                 public void onEvent(AuctionEvent event) {
@@ -178,7 +178,7 @@ public final class ClerkCommand extends BidderCommand {
 
                 @Override
                 public void onSale(SaleInfo now) {
-                    show(ClerkReplies.currentLot(now.withGuestNames(ledger.names())));
+                    show(ClerkReplies.currentLot(ledger.shown(now)));
                 }
             });
         }
@@ -449,7 +449,11 @@ public final class ClerkCommand extends BidderCommand {
         } else if (result.accepted()) {
             LotInfo lot = ClerkEntry.lotOf(command, now);
             ledger.lookUp(lot == null ? 0 : lot.highBidder().paddle(), now);
-            print(ClerkReplies.describe(command, result, now.withGuestNames(ledger.names()), ledger.names()));
+            boolean showsTotals = command.action() == SaleAction.END
+                    || command.action() == SaleAction.CLOSE_LOTS
+                            && command.lot().isEmpty();
+            print(ClerkReplies.describe(
+                    command, result, showsTotals ? ledger.current(now) : ledger.shown(now), ledger.names()));
         }
         ledger.refundsAfter(result.outcome().undone().orElse(null))
                 .forEach(note -> context.lines().err(Tables.plain(note)));
@@ -469,7 +473,7 @@ public final class ClerkCommand extends BidderCommand {
             out(Json.object("type", "closed", "result", "accepted", "priceCents", soldCents)
                     .toString());
         } else {
-            print(ClerkReplies.currentLot(now));
+            print(ClerkReplies.currentLot(ledger.current(now)));
         }
         return true;
     }

@@ -14,6 +14,7 @@ import org.gavel.node.client.ClerkRefund;
 import org.gavel.node.client.prompts.ClerkEntry;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Undone;
+import org.gavel.protocol.client.PresentResults;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.client.requests.RoomPaddles;
 import org.gavel.protocol.identity.Uid;
@@ -89,6 +90,19 @@ final class ClerkLedger {
             readInPassing();
         }
         return sale.withGuestNames(names);
+    }
+
+    /** Returns the sale with the names and the corrections of the last look-up. Any thread may call it. */
+    SaleInfo shown(SaleInfo sale) {
+        return sale.withGuestNames(names).withResults(PresentResults.of(last, sale.saleId()));
+    }
+
+    /** Returns the same, after a look-up if a correction may have changed the sale's totals. */
+    SaleInfo current(SaleInfo sale) {
+        if (sale.mayBeCorrected()) {
+            readInPassing();
+        }
+        return shown(sale);
     }
 
     /** Makes the next {@link #lookUp} of this paddle read the guests again, since it may be handed out meanwhile. */

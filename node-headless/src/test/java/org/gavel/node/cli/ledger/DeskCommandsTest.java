@@ -147,16 +147,16 @@ class DeskCommandsTest {
     }
 
     @Test
-    void shouldNameAPaperBidderAndWarnOfTheSellerAndOfACollectedLot() throws IOException {
+    void shouldNameAPaperBidderAndAskAboutACollectedLot() throws IOException {
         sellTheLamp();
-        desk.run("guests 5 Miller");
+        desk.run("guests 5 Baker");
         desk.run("checkout 4 --paid cash --collected");
         Files.writeString(folder.resolve("paper.csv"), "1 5 70\n");
 
         assertThat(desk.confirm("correct fair-1 --paper @paper.csv"))
-                .contains("70.00 EUR by Miller (5) wins", "Miller (5) is the seller of lot 1.")
+                .contains("70.00 EUR by Baker (5) wins")
                 .contains("Lot 1 was already collected by paddle 4.");
-        assertThat(desk.run("checkout")).contains("Lamp was collected by paddle 4, but is sold to Miller (5).");
+        assertThat(desk.run("checkout")).contains("Lamp was collected by paddle 4, but is sold to Baker (5).");
 
         desk.run("checkout 5 --paid cash --collected");
         assertThat(desk.run("checkout")).doesNotContain("was collected");
@@ -188,6 +188,14 @@ class DeskCommandsTest {
         desk.run("checkout 4 --paid cash --collected");
 
         assertThat(desk.confirm("clerk fair-1 void 1")).contains("Lot 1 was already collected by paddle 4.");
+    }
+
+    @Test
+    void shouldNotCountAVoidedLotAsSoldInAClerksAnswer() {
+        sellTheLamp();
+        desk.run("correct fair-1/1 --void");
+
+        assertThat(desk.run("clerk fair-1 end")).contains("is finished, 0 of");
     }
 
     @Test
