@@ -138,12 +138,12 @@ class NodeFoldersTest {
     /** Rewrites node.json as the released versions wrote it. */
     private static void toFormat(int format, Path data) throws IOException {
         Path file = data.resolve("node.json");
-        String text = Files.readString(file);
+        String text = Files.readString(file).replace(",\"secured\":false", "");
         if (format == 1) {
-            Files.writeString(file, text.replace("\"format\":3,", "").replaceFirst(",\"fingerprint\".*", "}"));
+            Files.writeString(file, text.replace("\"format\":4,", "").replaceFirst(",\"fingerprint\".*", "}"));
         } else if (format == 2) {
             String added = text.contains("INODES") ? "\"evidence\":\"INODES\"," : ",\"fingerprint\".*(?=})";
-            Files.writeString(file, text.replace("\"format\":3", "\"format\":2").replaceFirst(added, ""));
+            Files.writeString(file, text.replace("\"format\":4", "\"format\":2").replaceFirst(added, ""));
         }
     }
 
