@@ -14,8 +14,9 @@ import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Purchases;
+import org.gavel.protocol.wire.Json;
 
-/** Answers what a guest does for themselves: bidding, buying, reading their account and signing out. */
+/** Answers what a guest does for themselves: bidding, buying, reading their account and news, and signing out. */
 final class GuestRoutes {
     private static final Map<String, BidKind> OFFERS =
             Map.of("amountCents", BidKind.BID, "maximumCents", BidKind.MAXIMUM, "buyNowCents", BidKind.BUY_NOW);
@@ -81,6 +82,13 @@ final class GuestRoutes {
 
     CompletableFuture<Reply> signOut(Call call) {
         return credentials.revoke(call).thenApply(revoked -> Reply.empty(204));
+    }
+
+    CompletableFuture<Reply> news(Call call) {
+        return credentials.guest(call).thenApply(guest -> {
+            cluster.requireKnown();
+            return Reply.json(200, Json.object("items", Responses.news(model.news(guest))));
+        });
     }
 
     CompletableFuture<Reply> me(Call call) {

@@ -8,20 +8,24 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.gavel.node.web.http.Event;
 import org.gavel.node.web.http.EventSink;
 import org.gavel.node.web.view.Account;
 import org.gavel.node.web.view.GuestView;
+import org.gavel.node.web.view.NewsItem;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.wire.Json;
 
 /**
  * Remembers what one event stream has received, and sends it the difference to the present. There is no queue, so a
  * slow reader simply gets larger differences less often. Only the streams' thread uses a reader once it is added.
  */
 final class Reader {
-    /** Besides one step for each sale, there is one each for the list of sales, the account and the beat. */
-    private static final int OTHER_STEPS = 3;
+    /** Besides one step for each sale, there is one each for the list of sales, the account, the news and the beat. */
+    private static final int OTHER_STEPS = 4;
 
     private final EventSink sink;
     private final InetAddress address;
@@ -39,6 +43,8 @@ final class Reader {
     private String sentBeatFacts;
     private Account account;
     private Account sentAccount;
+    private List<NewsItem> news = List.of();
+    private List<NewsItem> sentNews = List.of();
     private boolean beatDue = true;
     /** Says where {@link #catchUp} resumes after a wait, so that one busy sale cannot crowd out the rest. */
     private int step;
@@ -101,6 +107,7 @@ final class Reader {
         }
         if (owner.isSignedIn().getAsBoolean()) {
             account = model.account(owner.guest());
+            news = model.news(owner.guest());
         } else {
             sink.close();
         }
@@ -138,6 +145,8 @@ final class Reader {
             return sendSale(round, sales.get(step - 1));
         } else if (step == sales.size() + 1) {
             sendAccount();
+        } else if (step == sales.size() + 2) {
+            sendNews();
         } else if (beatDue) {
             beatDue = false;
             Beat beat = round.beat();
@@ -203,6 +212,26 @@ final class Reader {
         if (gathering != null) {
             gathering.onUpToDate(sale);
         }
+    }
+
+    /** A stream begins without news, and then says which items were added and which are gone. */
+    private void sendNews() {
+        if (news.equals(sentNews)) {
+            return;
+        }
+        Set<NewsItem> sent = Set.copyOf(sentNews);
+        Set<String> ids = news.stream().map(NewsItem::id).collect(Collectors.toSet());
+        List<NewsItem> added =
+                news.stream().filter(item -> !sent.contains(item)).toList();
+        List<String> gone = sentNews.stream()
+                .map(NewsItem::id)
+                .filter(id -> !ids.contains(id))
+                .toList();
+        sentNews = news;
+        JsonObject json = Json.object(
+                "items", added.isEmpty() ? null : Responses.news(added),
+                "gone", gone.isEmpty() ? null : Json.array(gone, Function.identity()));
+        sink.send(Event.dense("news", null, json.toString()));
     }
 
     private void sendAccount() {

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import org.gavel.node.web.view.Account;
 import org.gavel.node.web.view.EventView;
 import org.gavel.node.web.view.LotView;
+import org.gavel.node.web.view.NewsItem;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.money.Currencies;
@@ -108,6 +109,11 @@ final class Responses {
     static JsonObject account(Account account) {
         PaymentNote note = account.paymentNote();
         return Json.add(fields(account), "paymentNote", note == null ? null : note(note));
+    }
+
+    static JsonArray news(List<NewsItem> items) {
+        return Json.array(
+                items, item -> Json.add(fields(item), "kind", item.kind().word()));
     }
 
     /** Returns the fields that differ, and the names of those that are gone. */

@@ -75,6 +75,7 @@ public final class WebApi {
                 new HttpRoute("GET", API + "/events", events::ofAll),
                 new HttpRoute("POST", API + "/events/{streamId}/open-lot", events::openLot),
                 new HttpRoute("GET", API + "/me", guests::me),
+                new HttpRoute("GET", API + "/me/news", guests::news),
                 new HttpRoute("DELETE", API + "/me/token", guests::signOut),
                 new HttpRoute("GET", API + "/pictures", call -> completedFuture(pictures(call, pictureIds))),
                 new HttpRoute("GET", API + "/me/short-code", arrivals::shortCode),

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.gavel.protocol.auction.Bidders;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RecentAuctions;
@@ -252,7 +253,8 @@ final class ClusterFollower {
     }
 
     private CompletableFuture<Ledger> readLedger() {
-        return client.ledger().thenApply(latest -> {
+        // The sales' own views show who is winning, which would make every reading differ from the last.
+        return client.ledger().thenApply(read -> read.withLeads(List.of())).thenApply(latest -> {
             boolean isRecomputed =
                     ledger != null && latest.guestsChangedSince(ledger).isEmpty();
             ledgerPauseMs = Math.max(
@@ -274,6 +276,7 @@ final class ClusterFollower {
         GuestBills before = bills;
         bills = before.next(latest, directory);
         changedAccounts.addAll(bills.changedSince(before));
+        changedAccounts.addAll(bills.withOtherNews(before));
         publishSoon();
     }
 
@@ -294,7 +297,10 @@ final class ClusterFollower {
         List<Uid> accounts = List.copyOf(changedAccounts);
         changedAccounts.clear();
         for (Uid uid : accounts) {
-            directory.guest(uid).ifPresent(guest -> listeners.forEach(listener -> listener.onAccount(guest.paddle())));
+            directory
+                    .guest(uid)
+                    .or(() -> directory.guest(Bidders.roomPaddle(uid)))
+                    .ifPresent(guest -> listeners.forEach(listener -> listener.onAccount(guest.paddle())));
         }
         List<Search> ended = searches.stream()
                 .filter(search -> sales.get(search.saleId())
@@ -349,11 +355,12 @@ final class ClusterFollower {
                 }
                 reports.add(() -> listeners.forEach(listener -> listener.onSale(before, sale.view())));
             }
-            changedAccounts.addAll(sale.ownLots().publish());
+            changedAccounts.addAll(sale.publishGuests());
         }
         changedSales.clear();
         sales.publish().ifPresent(lost -> {
             lost.forEach(sale -> changedAccounts.addAll(sale.ownLots().bidders()));
+            lost.forEach(sale -> changedAccounts.addAll(sale.news().guests()));
             listeners.forEach(WebModel.Listener::onSales);
         });
         reports.forEach(Runnable::run);

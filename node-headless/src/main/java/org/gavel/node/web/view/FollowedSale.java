@@ -1,5 +1,6 @@
 package org.gavel.node.web.view;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -12,6 +13,7 @@ import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.auction.SaleWay;
+import org.gavel.protocol.auction.sale.SaleNews;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.LotInfo;
@@ -27,8 +29,8 @@ import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
 
 /**
- * Keeps the view of one sale or single auction up to date. Only {@link #view} and {@link #ownLots} may be used from
- * another thread than the client's.
+ * Keeps the view of one sale or single auction up to date. Only {@link #view}, {@link #ownLots} and {@link #news} may
+ * be used from another thread than the client's.
  */
 final class FollowedSale implements RelayListener {
     /** A smaller correction of the clock is not worth a new view. */
@@ -39,6 +41,7 @@ final class FollowedSale implements RelayListener {
     private final Consumer<FollowedSale> onChange;
     private final LotTable table = new LotTable();
     private final OwnLots ownLots;
+    private final AuctionNews news;
     private final SaleHistory history;
     private final HistoryBidders historyBidders;
     private AuctionRelay relay;
@@ -46,6 +49,8 @@ final class FollowedSale implements RelayListener {
     private boolean known;
 
     private long listSeq;
+    /** The lot of a single auction as it was last reported, or null. */
+    private LotInfo item;
     /** The closing time of a sale that has not begun, or null, and the seq for which it was last requested. */
     private Long plannedCloseMs;
 
@@ -59,6 +64,7 @@ final class FollowedSale implements RelayListener {
         this.listed = listed;
         this.onChange = onChange;
         ownLots = new OwnLots(listed.auctionId());
+        news = new AuctionNews(listed.auctionId());
         history = new SaleHistory(client, listed.auctionId());
         historyBidders = new HistoryBidders(client, listed.auctionId(), ownLots, () -> onChange.accept(this));
     }
@@ -163,6 +169,30 @@ final class FollowedSale implements RelayListener {
     }
 
     @Override
+    public void onAllNews(SaleNews all) {
+        news.setAll(all.byGuest());
+    }
+
+    @Override
+    public void onNews(Uid guest, List<SaleNews.Item> items) {
+        news.set(guest, items);
+    }
+
+    AuctionNews news() {
+        return news;
+    }
+
+    /** Returns the guests whose lots or news have changed since the last call. */
+    List<Uid> publishGuests() {
+        List<Uid> guests = new ArrayList<>(ownLots.publish());
+        if (item != null) {
+            news.setSingle(item, ownLots.biddersOn(AuctionRelay.ONLY_LOT), relay);
+        }
+        guests.addAll(news.takeChanged());
+        return guests;
+    }
+
+    @Override
     public void onRefused(Uid bidder) {
         history.onAttempt(bidder);
     }
@@ -173,6 +203,7 @@ final class FollowedSale implements RelayListener {
     }
 
     private void noteOwners(LotInfo lot) {
+        item = listed.isSale() ? null : lot;
         ownLots.setPurchases(lot.lot(), lot.hasFixedPrice() ? lot.fixedPrice().purchases() : List.of());
         Uid bidder = lot.highBidder().isNobody()
                 ? null

@@ -16,6 +16,7 @@ import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.LedgerNews;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.web.WebDirectory;
@@ -23,6 +24,9 @@ import org.gavel.protocol.web.WebGuest;
 
 /** The bills of all guests, from one reading of the ledger. It is immutable, and words a bill when it is asked for. */
 final class GuestBills {
+    /** A guest gets at most this many of the latest items from the ledger. */
+    private static final int NEWS_MAX = 100;
+
     static final GuestBills UNKNOWN = new GuestBills(Ledger.EMPTY, WebDirectory.EMPTY, Map.of(), false);
 
     private final Ledger ledger;
@@ -30,6 +34,7 @@ final class GuestBills {
     /** The lots that were knocked down to a bidder and are not on their bill, for each sale in its order. */
     private final Map<String, Map<Uid, List<Account.LotId>>> cancelled;
 
+    private final Map<Uid, List<LedgerNews.Item>> news;
     private final boolean known;
     private final Set<String> singles;
 
@@ -42,6 +47,7 @@ final class GuestBills {
         this.directory = directory;
         this.cancelled = cancelled;
         this.known = known;
+        news = LedgerNews.of(ledger);
         singles = ledger.sales().stream()
                 .filter(SaleResult::single)
                 .map(SaleResult::saleId)
@@ -102,6 +108,21 @@ final class GuestBills {
         List<Account.LotId> lots = new ArrayList<>();
         cancelled.values().forEach(byBidder -> lots.addAll(byBidder.getOrDefault(guest, List.of())));
         return List.copyOf(lots);
+    }
+
+    /** Returns what the ledger's entries have done to a guest's bills, oldest first. */
+    Stream<NewsItem> newsOf(Uid guest) {
+        List<LedgerNews.Item> items = news.getOrDefault(guest, List.of());
+        return items.stream()
+                .skip(Math.max(0, items.size() - NEWS_MAX))
+                .map(item -> NewsItem.of(item, singles.contains(item.saleId())));
+    }
+
+    /** Returns the guests whose news differs between the two. */
+    List<Uid> withOtherNews(GuestBills earlier) {
+        return Stream.concat(news.keySet().stream(), earlier.news.keySet().stream())
+                .filter(guest -> !Objects.equals(news.get(guest), earlier.news.get(guest)))
+                .toList();
     }
 
     /** Returns the guests whose account differs between the two. */

@@ -7,6 +7,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.gavel.node.client.ConfinedClient;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.RefusedException;
@@ -206,6 +207,14 @@ public final class LiveModel implements WebModel {
                 bills.cancelledOf(guest.uid()),
                 bills.known(),
                 follower.directory().event().paymentNote(latest.paddle()).orElse(null));
+    }
+
+    @Override
+    public List<NewsItem> news(GuestView guest) {
+        return Stream.concat(
+                        follower.sales().stream().flatMap(sale -> sale.news().of(guest)),
+                        follower.bills().newsOf(guest.uid()))
+                .toList();
     }
 
     /** Does some work on the client's thread, and answers when the views show what it has changed. */

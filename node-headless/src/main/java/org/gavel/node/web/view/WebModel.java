@@ -22,7 +22,7 @@ public interface WebModel {
         /** Reports that a sale was added to {@link #sales} or removed from it. */
         default void onSales() {}
 
-        /** Reports that the {@link #account} of the guest with this paddle may have changed. */
+        /** Reports that the {@link #account} or the {@link #news} of the guest with this paddle may have changed. */
         default void onAccount(int paddle) {}
 
         /** Reports that {@link #event} has changed. */
@@ -84,6 +84,11 @@ public interface WebModel {
 
     /** Returns the guest's own lots, maximums and bills. Equal accounts mean that nothing has changed. */
     Account account(GuestView guest);
+
+    /**
+     * Returns what others have done to the guest's leads, maxima and bills: each sale's items, and then the ledger's.
+     */
+    List<NewsItem> news(GuestView guest);
 
     /** Returns a lot's history as a guest may see it, or as the public may for {@link Uid#NOBODY}. */
     CompletableFuture<LotHistory> history(String saleId, String lot, Uid guest);

@@ -17,6 +17,7 @@ import org.gavel.node.web.view.GuestView;
 import org.gavel.node.web.view.LotHistory;
 import org.gavel.node.web.view.LotVersions;
 import org.gavel.node.web.view.LotView;
+import org.gavel.node.web.view.NewsItem;
 import org.gavel.node.web.view.SaleView;
 import org.gavel.node.web.view.WebModel;
 import org.gavel.protocol.auction.HistoryLine;
@@ -61,6 +62,7 @@ final class FakeModel implements WebModel {
     /** Stands for what the client's thread does just before an account is read. */
     volatile Runnable beforeAccount = () -> {};
 
+    private volatile List<NewsItem> news = List.of();
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
 
     static SaleView sale(String saleId, int lotCount) {
@@ -198,6 +200,17 @@ final class FakeModel implements WebModel {
     public CompletableFuture<BidAnswer> bid(GuestView guest, String saleId, String lot, GuestOffer offer, String key) {
         offers.add(offer);
         return answer(new BidAnswer("rejected", 11, 10_00, 11_00, "too low", "bid-too-low", true, 50_00L, false));
+    }
+
+    /** Replaces the news of the guest with this paddle. */
+    void setNews(int paddle, NewsItem... items) {
+        news = List.of(items);
+        listeners.forEach(listener -> listener.onAccount(paddle));
+    }
+
+    @Override
+    public List<NewsItem> news(GuestView guest) {
+        return news;
     }
 
     @Override

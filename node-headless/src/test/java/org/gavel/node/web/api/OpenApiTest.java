@@ -21,6 +21,8 @@ import org.gavel.node.web.http.Limits;
 import org.gavel.node.web.pictures.WebPictures;
 import org.gavel.node.web.view.EventView;
 import org.gavel.node.web.view.GuestRefusal;
+import org.gavel.node.web.view.NewsItem;
+import org.gavel.protocol.auction.NewsKind;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.web.LotPicture;
 import org.gavel.protocol.web.WebDirectory;
@@ -144,6 +146,26 @@ class OpenApiTest {
                     .isEqualTo(204);
             server.model.raise(0, "2", 20_00);
             stream.await("prices");
+            int paddle = server.guest.get(API + "/me").ok().get("paddle").getAsInt();
+            server.model.setNews(
+                    paddle,
+                    new NewsItem(
+                            "ledger/1",
+                            NewsKind.PRICE_CORRECTED,
+                            SALE,
+                            "2",
+                            "Vase",
+                            20_00L,
+                            10_00L,
+                            1,
+                            "€",
+                            2,
+                            true,
+                            true));
+            assertThat(stream.await("news").toString()).contains("\"kind\":\"price-corrected\"");
+            server.guest.get(API + "/me/news").ok();
+            server.model.setNews(paddle);
+            assertThat(stream.await("news").toString()).contains("\"gone\":[\"ledger/1\"]");
         }
         server.guest.bid(SALE, "1", "amountCents", 1).ok();
         server.guest.me();
@@ -223,7 +245,8 @@ class OpenApiTest {
     }
 
     private void callEverythingThatNeedsTheCluster(Phone phone, int status) throws Exception {
-        for (List<String> paths : List.of(READS, STREAMS, List.of(API + "/me", API + "/me/short-code"))) {
+        for (List<String> paths :
+                List.of(READS, STREAMS, List.of(API + "/me", API + "/me/news", API + "/me/short-code"))) {
             for (String path : paths) {
                 assertThat(phone.get(path).status()).as(path).isEqualTo(status);
             }

@@ -44,8 +44,18 @@ public final class Bidders {
         return (uid.value() & ~0xffffL) == IN_THE_ROOM;
     }
 
+    /** Returns the ID that stands for a paddle in the room. */
+    public static Uid roomId(int paddle) {
+        return new Uid(IN_THE_ROOM | paddle);
+    }
+
+    /** Returns the paddle that this ID stands for, or 0 if it is a client's ID. */
+    public static int roomPaddle(Uid id) {
+        return isInTheRoom(id) ? (int) (id.value() ^ IN_THE_ROOM) : 0;
+    }
+
     public Participant inTheRoom(int paddle, String name) {
-        return new Participant(new Uid(IN_THE_ROOM | paddle), name, 0, paddle);
+        return new Participant(roomId(paddle), name, 0, paddle);
     }
 
     public void put(Participant one) {

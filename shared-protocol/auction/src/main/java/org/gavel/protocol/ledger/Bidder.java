@@ -1,5 +1,6 @@
 package org.gavel.protocol.ledger;
 
+import org.gavel.protocol.auction.Bidders;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.identity.Uid;
@@ -15,11 +16,10 @@ import org.gavel.protocol.identity.Uid;
  */
 public record Bidder(String saleId, Uid id, int paddle, String name) {
     static final String GUEST_LIST = "";
-    private static final long IN_THE_ROOM = 0x7061_6464_6c65_0000L;
 
     /** Returns a bidder who holds up a paddle and has no client. */
     public static Bidder inTheRoom(String saleId, int paddle, String name) {
-        return new Bidder(saleId, new Uid(IN_THE_ROOM | paddle), paddle, name);
+        return new Bidder(saleId, Bidders.roomId(paddle), paddle, name);
     }
 
     /** Returns the bidder of a history's line. A single auction knows no paddles, so the ID has to tell which one. */
@@ -34,7 +34,7 @@ public record Bidder(String saleId, Uid id, int paddle, String name) {
 
     /** Returns the paddle that this ID stands for, or 0 if it is a client's ID. */
     public static int roomPaddle(Uid id) {
-        return Participant.isInTheRoom(id) ? (int) (id.value() ^ IN_THE_ROOM) : 0;
+        return Bidders.roomPaddle(id);
     }
 
     public boolean isClient() {

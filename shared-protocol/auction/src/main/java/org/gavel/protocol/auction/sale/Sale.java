@@ -1,6 +1,9 @@
 package org.gavel.protocol.auction.sale;
 
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.Bidders;
 import org.gavel.protocol.auction.CommandId;
@@ -34,6 +37,7 @@ public final class Sale {
     // Each part uses only parts that stand above it.
     private final SaleList lots = new SaleList();
     private final SaleTotals totals = new SaleTotals();
+    private final NewsStore news = new NewsStore();
     private final SaleDesk desk;
     private final SalePaddles paddles;
     private final SaleClock clock;
@@ -71,8 +75,10 @@ public final class Sale {
 
     /** Applies a command at the given auction time. */
     public CommandResult apply(CommandId id, SaleWord word, long timeMs) {
+        begin();
         CommandResult result = decide(id, word, timeMs);
         if (result.accepted()) {
+            makeNews(lot -> lot.onCommand(word, result));
             recorder.onCommand(word, result);
         } else if (word.bidKind() != null && result.lot() != null) {
             recorder.onRefused(result.lot().lot().number(), word, result.bidder(), result.reason());
@@ -119,6 +125,28 @@ public final class Sale {
         };
     }
 
+    private void begin() {
+        lots.begin();
+        news.begin();
+    }
+
+    /** Earlier rules make no news, because replicas that began at different snapshots would not agree on it. */
+    private void makeNews(Consumer<NewsRules> step) {
+        if (rules.includes(RuleSet.FORMAT_22)) {
+            lots.forEachChange(
+                    (before, after) -> step.accept(new NewsRules(news, bidders, paddles.bills(), before, after)));
+            news.end();
+        }
+    }
+
+    /** Takes a step that no command to the sale has asked for. */
+    private CommandResult step(Supplier<CommandResult> step) {
+        begin();
+        CommandResult result = step.get();
+        makeNews(NewsRules::onStep);
+        return result;
+    }
+
     private SaleContext context() {
         return new SaleContext(terms, bidders, paddles.bills(), rules);
     }
@@ -136,7 +164,10 @@ public final class Sale {
     }
 
     public void endMaximums(Uid bidder) {
-        bidding.endMaximums(bidder, rules);
+        step(() -> {
+            bidding.endMaximums(bidder, rules);
+            return CommandResult.done(null);
+        });
     }
 
     public void amend(Amendments amendments) {
@@ -146,12 +177,12 @@ public final class Sale {
 
     /** Ends one lot whose time is up, or else opens the next lot. Returns null if neither is due. */
     public CommandResult tick(long timeMs) {
-        return rostrum.tick(timeMs, rules);
+        return step(() -> rostrum.tick(timeMs, rules));
     }
 
     /** Ends one open lot, because the sale has reached its maximum duration. Returns null if no lot is open. */
     public CommandResult closeOne(long timeMs) {
-        return rostrum.closeOne(timeMs, rules);
+        return step(() -> rostrum.closeOne(timeMs, rules));
     }
 
     // ---------------------------------------------------------------- Queries
@@ -198,6 +229,11 @@ public final class Sale {
         return corrections().previewUndo(number, paddle, context());
     }
 
+    /** Passes the present news of each guest whose news the last step has changed. */
+    public void forChangedNews(BiConsumer<Uid, List<SaleNews.Item>> action) {
+        news.changed().forEach(guest -> action.accept(guest, news.of(guest)));
+    }
+
     public long lotTime(long timeMs) {
         return clock.lotTime(timeMs);
     }
@@ -236,7 +272,8 @@ public final class Sale {
                 clock.closing(),
                 clock.closesAtMs(),
                 paddles.bills(),
-                rostrum.claims());
+                rostrum.claims(),
+                news.snapshot());
     }
 
     public void restore(SaleSnapshot snapshot) {
@@ -247,6 +284,7 @@ public final class Sale {
         paddles.setBills(snapshot.bills());
         clock.restore(snapshot);
         rostrum.restore(snapshot);
+        news.restore(snapshot.news());
     }
 
     private SaleCorrections corrections() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.LotPhase;
@@ -21,6 +22,8 @@ final class SaleList {
     private Map<String, LotState> lots = new LinkedHashMap<>();
     /** The result of {@link #firstEndMs}, which is asked for after every bid; or -1 if it must be recomputed. */
     private long firstEndMs = -1;
+    /** The lots that the present step has changed, as they were before it. */
+    private final Map<String, LotState> changed = new LinkedHashMap<>();
 
     /** Returns the lot with this number, ignoring case and surrounding spaces, or null. */
     LotState lot(String number) {
@@ -35,6 +38,9 @@ final class SaleList {
 
     LotState put(LotState lot) {
         LotState before = lots.put(lot.lot().key(), lot);
+        if (before != null && before != lot) {
+            changed.putIfAbsent(lot.lot().key(), before);
+        }
         if (before == null
                 || before.phase() != lot.phase()
                 || before.standing().endsAtMs() != lot.standing().endsAtMs()) {
@@ -43,14 +49,24 @@ final class SaleList {
         return lot;
     }
 
+    /** Begins a step of the sale. */
+    void begin() {
+        changed.clear();
+    }
+
+    /** Passes each lot that this step has changed to the action, as it was before and as it is. */
+    void forEachChange(BiConsumer<LotState, LotState> action) {
+        changed.forEach(
+                (key, before) -> Optional.ofNullable(lots.get(key)).ifPresent(after -> action.accept(before, after)));
+    }
+
     void remove(LotState lot) {
         lots.remove(lot.lot().key());
         firstEndMs = -1;
     }
 
     void change(UnaryOperator<LotState> change) {
-        lots.replaceAll((key, lot) -> change.apply(lot));
-        firstEndMs = -1;
+        all().forEach(lot -> put(change.apply(lot)));
     }
 
     Stream<LotState> in(LotPhase phase) {

@@ -45,7 +45,8 @@ public record SaleSnapshot(
         List<String> closing,
         long closesAtMs,
         Map<Integer, Integer> bills,
-        Map<String, WinnersClaim> claims) {
+        Map<String, WinnersClaim> claims,
+        SaleNews news) {
     static final int CLERKS_MAX = Bidders.PARTICIPANTS_MAX;
     /** A number can grow when it is put in lower case. */
     static final int KEY_CHARS_MAX = SaleLot.NUMBER_CHARS_MAX * 4;
@@ -69,7 +70,8 @@ public record SaleSnapshot(
                 List.of(),
                 0,
                 Map.of(),
-                claims);
+                claims,
+                news);
     }
 
     /** The desk may still sell a passed lot, at the price that a clerk's accept would have given. */
@@ -103,6 +105,8 @@ public record SaleSnapshot(
                 Amendments.billsToJson(bills),
                 WinnersClaim.FIELD,
                 WinnersClaim.toJson(claims),
+                SaleNews.FIELD,
+                news.encode(),
                 "lots",
                 Json.array(lots, LotState::toJson));
     }
@@ -121,6 +125,7 @@ public record SaleSnapshot(
                 json.list("closing", SaleWord.LOTS_MAX, one -> one.text("lot", KEY_CHARS_MAX)),
                 json.numberOr("closesAtMs", 0L),
                 Amendments.billsFromJson(json),
-                WinnersClaim.fromJson(json));
+                WinnersClaim.fromJson(json),
+                SaleNews.decode(json.textOr(SaleNews.FIELD, Integer.MAX_VALUE, "")));
     }
 }

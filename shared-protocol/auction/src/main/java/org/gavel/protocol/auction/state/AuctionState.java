@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.AuctionCommand;
 import org.gavel.protocol.auction.AuctionPhase;
@@ -38,6 +39,7 @@ import org.gavel.protocol.auction.relay.FirstAnswer;
 import org.gavel.protocol.auction.relay.RelayedBids;
 import org.gavel.protocol.auction.sale.Amendments;
 import org.gavel.protocol.auction.sale.Sale;
+import org.gavel.protocol.auction.sale.SaleNews;
 import org.gavel.protocol.auction.sale.SaleRecord;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Json;
@@ -486,6 +488,13 @@ public final class AuctionState implements RelayedBids.Auction {
     /** Returns true if the single item was bought at its buy-now price. The auction then waits only for its close. */
     public boolean isBought() {
         return highBid().bought();
+    }
+
+    /** Passes the present news of each guest whose news the last step of a sale has changed. */
+    public void forChangedNews(BiConsumer<Uid, List<SaleNews.Item>> action) {
+        if (sale != null) {
+            sale.forChangedNews(action);
+        }
     }
 
     /** Returns a lot of a sale of many lots. */

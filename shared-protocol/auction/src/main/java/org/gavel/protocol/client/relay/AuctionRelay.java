@@ -126,6 +126,11 @@ public final class AuctionRelay {
         return lots.maximumOf(bidder, lot);
     }
 
+    /** Returns how many bids of a guest have been accepted. */
+    public long bidsOf(Uid guest) {
+        return lots.bidsOf(guest);
+    }
+
     /** Returns the lots on which each guest has had a relayed bid accepted. */
     public Map<Uid, List<String>> lotsOfGuests() {
         return lots.lotsOfGuests();

@@ -2,6 +2,7 @@ package org.gavel.protocol.client.relay;
 
 import java.util.List;
 import org.gavel.protocol.auction.PlacedBid;
+import org.gavel.protocol.auction.sale.SaleNews;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.identity.Uid;
 
@@ -20,6 +21,12 @@ public interface RelayListener {
 
     /** Reports an accepted bid, maximum or purchase and the bids that it placed, oldest first, before its lot. */
     default void onBid(String lot, Uid bidder, List<PlacedBid> placed) {}
+
+    /** Reports the news of all guests of a sale, together with {@link #onLots}. */
+    default void onAllNews(SaleNews news) {}
+
+    /** Reports all items of a guest whose news an entry has changed. */
+    default void onNews(Uid guest, List<SaleNews.Item> items) {}
 
     /** Reports that a command of this bidder has had no effect, through whichever relay it came. */
     default void onRefused(Uid bidder) {}

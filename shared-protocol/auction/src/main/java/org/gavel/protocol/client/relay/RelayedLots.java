@@ -83,6 +83,7 @@ public final class RelayedLots {
         if (isBid) {
             listener.onBid(lotNumber(outcome.lot()), outcome.by(), outcome.placedBids());
         }
+        state.forChangedNews(listener::onNews);
         if (!opened) {
             reportAll(false);
         } else if (!state.isSale()) {
@@ -143,6 +144,7 @@ public final class RelayedLots {
         over = state.phase().isOver();
         if (state.isSale()) {
             sale = state.snapshot().sale();
+            listener.onAllNews(sale.news());
             reported.clear();
             sale.lots().forEach(lot -> reported.put(lot.lot().number(), lot));
             listener.onLots(sale.lots().stream().map(this::info).toList(), restored);
@@ -216,6 +218,10 @@ public final class RelayedLots {
 
     private Optional<Participant> participant(Uid bidder) {
         return state.participant(bidder);
+    }
+
+    long bidsOf(Uid bidder) {
+        return participant(bidder).map(Participant::bids).orElse(0L);
     }
 
     public long maximumOf(Uid bidder, String lot) {

@@ -297,10 +297,10 @@ public final class LedgerReader {
                     "The cluster has forgotten its oldest " + (forgotten == 1 ? "auction" : forgotten + " auctions")
                             + ", so those purchases are missing from the bills. Use results that were saved earlier."));
         }
-        last = current.withGaps(gaps)
-                .withLeads(page.auctions().stream()
-                        .flatMap(auction -> leads(auction).stream())
-                        .toList());
+        last = current.withGaps(gaps);
+        last = last.withLeads(page.auctions().stream()
+                .flatMap(auction -> leads(auction).stream())
+                .toList());
         return last;
     }
 

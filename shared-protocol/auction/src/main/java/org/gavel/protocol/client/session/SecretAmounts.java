@@ -7,6 +7,7 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import org.gavel.protocol.auction.HighBid;
 import org.gavel.protocol.auction.Reason;
+import org.gavel.protocol.auction.sale.SaleNews;
 import org.gavel.protocol.auction.sale.SaleRecord;
 import org.gavel.protocol.auction.state.AuctionSnapshot;
 import org.gavel.protocol.client.ReportedOutcome;
@@ -65,6 +66,7 @@ public final class SecretAmounts {
         try {
             JsonObject snapshot = JsonParser.parseString(json).getAsJsonObject();
             remove(snapshot, HighBid.MAXIMUM_FIELD);
+            remove(snapshot, SaleNews.FIELD); // It says who has a maximum.
             snapshot.remove(AuctionSnapshot.GUESTS_FIELD); // The hash of a request would give away its maximum.
             JsonElement sale = snapshot.get("sale");
             if (sale != null && !isClerk(snapshot, reader)) {
