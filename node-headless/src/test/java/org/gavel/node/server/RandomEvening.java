@@ -30,6 +30,7 @@ import org.gavel.protocol.ledger.LedgerException;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.Departure;
 import org.gavel.protocol.web.EventChange;
+import org.gavel.protocol.web.EventField;
 
 /** The cluster, the people and the dice that {@link RandomBidding} and {@link RandomDesk} share in one seeded run. */
 final class RandomEvening {
@@ -62,6 +63,7 @@ final class RandomEvening {
         List<Uid> node = List.of(cluster.nodes.get(0).uid());
         await(house.changeEvent(
                 new EventChange.PutComputer(new Uid(1), Computer.Platform.LINUX, node, Departure.NONE)));
+        await(house.changeEvent(new EventChange.SetField(EventField.CURRENCY, "€")));
         web = evening.webNode();
     }
 

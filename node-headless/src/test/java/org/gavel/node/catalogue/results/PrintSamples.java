@@ -19,9 +19,11 @@ import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Gap;
+import org.gavel.protocol.ledger.Lead;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.PaymentMethod;
@@ -136,7 +138,14 @@ record PrintSamples(GuestLanguage words, UnaryOperator<String> typed) {
                     "",
                     step.apply(Ledger.of(sales, List.copyOf(entries)))));
         }
-        Ledger ledger = Ledger.of(sales, entries).withGaps(List.of(Gap.ofAll("A sale does not answer.")));
+        Ledger ledger = Ledger.of(sales, entries)
+                .withGaps(List.of(Gap.ofAll("A sale does not answer.")))
+                .withLeads(List.of(new Lead(
+                        "fair-1",
+                        "14",
+                        typed.apply("Vase"),
+                        Bidder.inTheRoom("fair-1", 1, ""),
+                        new Amount(30_00, "€"))));
         return new BillsPage(words).document(ledger, event(), ledger.bills(), DAY);
     }
 
