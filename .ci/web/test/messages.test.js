@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import test from "node:test";
 import { Messages } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/messages.js";
-import { Positions } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/positions.js";
+import { News } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/news.js";
 import { Sales } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/sales.js";
 import { speak } from "./catalogue.js";
 
@@ -10,10 +11,10 @@ speak("en");
 const SALE = { saleId: "s", way: "silent", state: "running", currency: "€", seq: 1, timeMs: 0 };
 
 /**
- * Returns a function that shows paddle 23 a state of a lot, and returns the banner's class, title and text. Pages with
+ * Returns a function that shows paddle 23 some news and a state of a lot, and returns the banner's class, title and text. Pages with
  * the same store are reloads of each other.
  */
-function openPage(store = new Map()) {
+function openPage(store = new Map(), moved = undefined) {
   const elements = {};
   const create = () => ({
     toggleAttribute() {},
@@ -36,107 +37,115 @@ function openPage(store = new Map()) {
     get: (key) => JSON.parse(store.get(key) ?? "null"),
     set: (key, value) => store.set(key, JSON.stringify(value)),
   };
-  page.positions = new Positions(json, page);
+  page.news = new News(json, page, moved);
   const messages = new Messages(page);
   messages.announce = () => {};
-  return (paddle, bids, priceCents, own = [{}], fields = {}, me = {}) => {
-    const lot = { lot: "1", title: "Clock", state: "open", paddle, bids, priceCents, ...fields };
+  const see = (items, fields = {}, me = {}) => {
+    const lot = { lot: "1", title: "Clock", state: "open", paddle: 23, bids: 2, priceCents: 5200, ...fields };
     sales.apply({ ...SALE, complete: true, lots: [lot] });
-    sales.setMe({ paddle: 23, lots: own.map((one) => ({ saleId: "s", lot: "1", ...one })), ...me });
+    sales.setMe({ paddle: 23, lots: [{ saleId: "s", lot: "1" }], ...me });
+    page.news.items = items;
     Object.keys(elements).forEach((id) => delete elements[id]);
     messages.render();
     const [title, text] = ["message-title", "message-text"].map((id) => elements[id]?.text);
     return `${elements.message?.class}: ${title}. ${text}`;
   };
+  return Object.assign(see, { page, messages });
 }
 
-test("a higher bid is reported as such", () => {
-  const see = openPage();
-  see(23, 2, 5200);
-  assert.match(see(8, 3, 5500), /banner bad: Outbid on Clock/);
-});
-
-test("an undo is no higher bid, and its message outlasts the guest's part in the lot", () => {
-  for (const [paddle, bids] of [
-    [8, 1],
-    [undefined, 0],
-  ]) {
-    const see = openPage();
-    see(23, 2, 5200);
-    assert.match(see(paddle, bids, 5000), /banner warn: Your bid on Clock was taken back/);
-    assert.match(see(paddle, bids, 5000, []), /was taken back/);
-    assert.doesNotMatch(see(23, 2, 5500), /was taken back/);
-  }
-});
-
-test("a guest whose maximum is in force again reads that others may have seen it", () => {
-  const see = openPage();
-  see(47, 5, 90000);
-  assert.doesNotMatch(see(23, 3, 17000), /seen/);
-  assert.match(see(23, 3, 17000, [{ maximumCents: 22000 }]), /again.*€220.*may have seen/);
-});
-
 const NO_MESSAGE = /^undefined/;
-const SOLD = { state: "sold" };
+const RIVAL = { paddle: 8, bids: 3, priceCents: 5500 };
 const dismiss = () => globalThis.document.getElementById("message-close").onclick();
-
-test("a winner is notified of a reoffer, and of an undo", () => {
-  for (const [after, expected] of [
-    [[undefined, 0, 1000, []], /warn: Your purchase of Clock was cancelled.*on sale again/],
-    [[8, 1, 5000], /warn: Your purchase of Clock was cancelled.*on sale again/],
-    [[23, 2, 5200], /warn: Clock is on sale again. You have not won it yet. Your bid of €52 stands/],
-  ]) {
-    const see = openPage();
-    see(23, 2, 5200, [{}], SOLD);
-    assert.match(see(...after), expected);
-  }
+const ofSale = (serial, kind, more = {}) => ({ id: `s/1/${serial}`, kind, saleId: "s", lot: "1", ...more });
+const ofLedger = (entry, kind, more = {}) => ({
+  ...ofSale(0, kind),
+  id: `ledger/${entry}`,
+  title: "Clock",
+  currency: "€",
+  ...more,
 });
 
-test("a guest who owed nothing is notified when her bid binds her again", () => {
-  for (const state of ["passed", "withdrawn"]) {
-    const see = openPage();
-    see(23, 2, 5200);
-    assert.match(see(23, 2, 5200, [{}], { state }), /You owe nothing/);
-    assert.match(see(23, 2, 5200), /warn: You have the highest bid on Clock again. Your bid of €52 stands/);
+test("every kind of the API has words", () => {
+  const file = new URL("../../../node-headless/src/main/resources/org/gavel/node/web/openapi.json", import.meta.url);
+  for (const kind of JSON.parse(readFileSync(file, "utf8")).components.schemas.NewsItem.properties.kind.enum) {
+    const banner = openPage()([ofSale(1, kind, { amountCents: 100 })], RIVAL);
+    assert.match(banner, /^banner \w+: [A-Z]/, kind);
+    assert.doesNotMatch(banner, /undefined|news\.|\{\{/, kind);
   }
+  assert.match(openPage()([ofSale(1, "of-a-later-version")]), NO_MESSAGE);
 });
 
-test("a buyer of tickets is notified of each one that goes or comes back", () => {
+test("a change of the lot alone is no news", () => {
   const see = openPage();
-  const have = (bought) => see(undefined, 0, 1000, [{ bought }], { fixedPrice: { priceCents: 1000, sold: bought } });
-  assert.match(have(2), NO_MESSAGE);
-  assert.match(have(1), /was cancelled. You now have 1/);
-  assert.match(have(0), /was cancelled. It is not on your bill/);
-  assert.match(have(1), /warn: You bought Clock. You now have 1/);
+  see([]);
+  assert.match(see([], RIVAL), NO_MESSAGE);
 });
 
-test("being outbid outlasts a reload, with the present price, until it is dismissed", () => {
+test("being outbid waits for the price, and outlasts a reload until it is dismissed", () => {
   const store = new Map();
+  const items = [ofSale(1, "outbid")];
   const first = openPage(store);
-  first(23, 2, 5200);
-  first(8, 3, 5500);
+  assert.match(first(items), NO_MESSAGE);
+  assert.match(first(items, RIVAL), /banner bad: Outbid on Clock.*€55/);
 
   const second = openPage(store);
-  assert.match(second(8, 4, 6000), /Outbid on Clock.*€60/);
+  assert.match(second(items, { ...RIVAL, priceCents: 6000 }), /Outbid on Clock.*€60/);
   dismiss();
-  assert.match(second(8, 4, 6000), NO_MESSAGE);
-  assert.match(openPage(store)(8, 4, 6000), NO_MESSAGE);
+  assert.match(second(items, RIVAL), NO_MESSAGE);
+  assert.match(openPage(store)(items, RIVAL), NO_MESSAGE);
+  assert.match(openPage(store)(items, RIVAL, { paddle: 24 }), /Outbid/);
 });
 
-test("an address that knows nothing of the guest says that she is outbid", () => {
-  assert.match(openPage()(8, 3, 5500), /Outbid on Clock.*€55/);
-});
-
-test("a change while the page was closed is reported, but only to the same paddle", () => {
-  const store = new Map();
-  openPage(store)(23, 2, 5200, [{}], SOLD);
-  assert.match(openPage(new Map(store))(undefined, 0, 1000, [], {}, { paddle: 24 }), NO_MESSAGE);
-  assert.match(openPage(store)(undefined, 0, 1000, []), /was cancelled/);
-});
-
-test("a server that has not read the ledger cancels no purchase", () => {
+test("an undone maximum is still told after the guest has been outbid", () => {
   const see = openPage();
-  const bills = [{ purchases: [{ saleId: "s", lot: "1", priceCents: 6000 }] }];
-  see(8, 3, 5500, [{}], SOLD, { bills });
-  assert.match(see(8, 3, 5500, [{}], SOLD, { billsKnown: false }), NO_MESSAGE);
+  const undone = ofSale(1, "maximum-taken-back", { amountCents: 5200 });
+  assert.match(see([undone]), /warn: Your maximum on Clock was taken back. Your bid of €52 stands/);
+
+  const items = [undone, ofSale(2, "outbid")];
+  assert.match(see(items, RIVAL), /Outbid on Clock/);
+  dismiss();
+  assert.match(see(items, RIVAL), /Your maximum on Clock was taken back. A clerk/);
+});
+
+test("only a maximum that the bids have shown is said to have been seen", () => {
+  const me = { lots: [{ saleId: "s", lot: "1", maximumCents: 22000 }] };
+  assert.match(openPage()([ofSale(1, "winning-again", { maximumSeen: true })], {}, me), /again.*€220.*may have seen/);
+  assert.doesNotMatch(openPage()([ofSale(1, "reopened")], {}, me), /seen/);
+});
+
+test("a corrected price replaces the news of the win", () => {
+  const see = openPage();
+  const items = [
+    ofSale(1, "won", { amountCents: 5200 }),
+    ofLedger(1, "price-corrected", { amountCents: 6000, previousCents: 5200 }),
+  ];
+  assert.match(see(items, { state: "sold" }), /The price of Clock was corrected. It is now €60 instead of €52/);
+  dismiss();
+  assert.match(see(items, { state: "sold" }), NO_MESSAGE);
+});
+
+test("a move to another address keeps what is unread, and what is read", () => {
+  const items = [
+    ofSale(1, "bids-removed"),
+    ofLedger(4, "charged", { saleId: undefined, title: "Dinner", amountCents: 1500 }),
+  ];
+  const first = openPage();
+  assert.match(first(items), /Dinner was added to your bill. €15/);
+  dismiss();
+
+  const second = openPage(new Map(), first.page.news.link);
+  assert.match(second(items), /Your bids on Clock were removed/);
+  dismiss();
+  assert.match(second(items), NO_MESSAGE);
+});
+
+test("the answer that a bid is outbid at once stands in for the news", () => {
+  const see = openPage();
+  const items = [ofSale(1, "outbid")];
+  see([], RIVAL);
+  see.messages.add({ tone: "bad", title: "At once" }, "s/1");
+
+  assert.match(see(items, RIVAL), /At once/);
+  dismiss();
+  assert.match(see(items, RIVAL), NO_MESSAGE);
 });

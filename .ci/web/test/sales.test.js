@@ -9,7 +9,7 @@ import { Sales } from "../../../node-headless/src/main/resources/org/gavel/node/
 import {
   answerMessage,
   risks,
-  newsMessage,
+  standingMessage,
 } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/wording.js";
 import { shown, speak } from "./catalogue.js";
 
@@ -121,7 +121,7 @@ test("a guest is not outbid by another paddle of the same bill", () => {
     sales.lots.map((lot) => sales.standing(lot)),
     ["partner", "outbid", "won"],
   );
-  assert.equal(newsMessage(sales.lots[0], "partner").title, "Your partner leads on Clock");
+  assert.equal(standingMessage(sales.lots[0], "partner").title, "Your partner leads on Clock");
 });
 
 test("the search ignores case and accents, and puts an exact lot number first", () => {
@@ -202,7 +202,7 @@ test("a maximum below the reserve is named, and not the price", () => {
 
 test("a message cuts a long title, and still isolates it", () => {
   const [lot] = salesOf([{ title: `\u2068${"ש".repeat(90)}\u2069` }]).lots;
-  assert.equal(newsMessage(lot, "unsold").title, `\u2068${"ש".repeat(38)}…\u2069 was not sold`);
+  assert.equal(standingMessage(lot, "unsold").title, `\u2068${"ש".repeat(38)}…\u2069 was not sold`);
 });
 
 test("a sale that has not answered a restarted server keeps its lots, and is not taken for one without any", () => {

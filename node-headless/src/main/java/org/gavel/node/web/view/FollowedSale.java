@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.gavel.protocol.auction.LotTexts;
+import org.gavel.protocol.auction.NewsKind;
 import org.gavel.protocol.auction.PlacedBid;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.SalePhase;
@@ -176,6 +177,10 @@ final class FollowedSale implements RelayListener {
     @Override
     public void onNews(Uid guest, List<SaleNews.Item> items) {
         news.set(guest, items);
+        // A clerk may have changed a maximum, which only the guest's private lines show.
+        if (!items.isEmpty() && items.get(items.size() - 1).kind() != NewsKind.OUTBID) {
+            history.onAttempt(guest);
+        }
     }
 
     AuctionNews news() {

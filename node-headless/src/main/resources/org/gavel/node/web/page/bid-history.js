@@ -49,7 +49,7 @@ export class BidHistory {
 
   /** @param {Lot} lot */
   render(lot) {
-    const { session, messages } = this.#page;
+    const { session, messages, news } = this.#page;
     const key = `${lot.key} ${session.guest?.paddle}`;
     if (key !== this.#key) {
       this.#key = key;
@@ -58,7 +58,8 @@ export class BidHistory {
       this.#showsAll = this.#isLoading = false;
     }
     const result = [lot.state, JSON.stringify(lot.correction)];
-    const state = [lot.bids, lot.priceCents, lot.paddle, result, messages.answers, this.#showsAll].join();
+    const latest = news.about(lot.key).pop()?.id;
+    const state = [lot.bids, lot.priceCents, lot.paddle, result, messages.answers, latest, this.#showsAll].join();
     if (state !== this.#state) this.#version++;
     this.#state = state;
     const version = this.#version;

@@ -25,7 +25,7 @@ export class Connection {
   #onChange;
 
   /**
-   * @param {Pick<Page, "servers" | "session" | "sales">} page
+   * @param {Pick<Page, "servers" | "session" | "sales" | "news">} page
    * @param {() => void} onChange
    */
   constructor(page, onChange) {
@@ -135,6 +135,8 @@ export class Connection {
           } else if (type === "me") {
             sales.setMe(data);
             session.confirm(data);
+          } else if (type === "news") {
+            this.#page.news.items = data;
           } else if (type === "prices" || type === "early") {
             if (!sales.applyPrices(data, type === "early")) abort();
           } else if (type === "sale" && !sales.apply(data)) {

@@ -13,7 +13,7 @@ const PROBE_PAUSE_MS = 2000;
  * @param {string} version the version of this page
  */
 export async function startHandover(
-  { servers, connection, messages, session, outbox, revocations, router, dialog, touch, language },
+  { servers, connection, messages, news, session, outbox, revocations, router, dialog, touch, language },
   version,
 ) {
   const isIdle = () =>
@@ -27,7 +27,8 @@ export async function startHandover(
     ![...document.querySelectorAll("input")].some((input) => input.form && input.offsetParent && input.value);
   const link = () => {
     const { token, joinCode } = session.credentials;
-    return formatLink({ ...router.route, ...session.link, moved: token && "1", join: joinCode, lang: language.choice });
+    const guest = { ...session.link, moved: token && "1", read: news.link };
+    return formatLink({ ...router.route, ...guest, join: joinCode, lang: language.choice });
   };
 
   for (;;) {

@@ -9,6 +9,8 @@ export class LeanStream {
   #parser = new EventParser();
   /** @type {Record<string, any>} The last event of each type that may be shortened. */
   #last = {};
+  /** @type {Map<string, NewsItem> | undefined} It is unknown until the first news or beat. */
+  #news;
   #wanted = "";
   /** @type {string | undefined} It is unknown after a request without an answer. */
   #told = "";
@@ -26,12 +28,15 @@ export class LeanStream {
   }
 
   /**
-   * Returns the events that these bytes complete, with every beat and account in full.
+   * Returns the events that these bytes complete, with every beat, account and list of news in full.
    * @param {Uint8Array} bytes
    */
   push(bytes) {
-    return this.#parser.push(bytes).map(({ type, data }) => {
+    return this.#parser.push(bytes).flatMap(({ type, data }) => {
       const last = this.#last;
+      if (type === "news") return this.#changeNews(data);
+      // A stream begins without news, and sends any that there is before its first beat.
+      if (type === "beat" && !this.#news && last.me) return [this.#changeNews({}), { type, data: (last.beat = data) }];
       if (type === "beat" || type === "me") last[type] = data;
       if (type === "me-changes") {
         last.me = { ...last.me, ...data.changed };
@@ -42,6 +47,14 @@ export class LeanStream {
       const sales = [...data.timesMs].map((timeMs, index) => ({ ...last.beat.sales[index], timeMs }));
       return { type: "beat", data: { ...last.beat, sales } };
     });
+  }
+
+  /** @param {{items?: NewsItem[], gone?: string[]}} changes */
+  #changeNews({ items = [], gone = [] }) {
+    const news = (this.#news ??= new Map());
+    for (const id of gone) news.delete(id);
+    for (const item of items) news.set(item.id, item);
+    return { type: "news", data: /** @type {any} */ ([...news.values()]) };
   }
 
   /**

@@ -2,6 +2,7 @@ import { byId, element, inputById, setAttribute, setChildren, setText, show } fr
 import { locale, t } from "./locale.js";
 import { categoriesOf, filterLots, searchFor } from "./lot-filter.js";
 import { LotRows } from "./lot-rows.js";
+import { shorten } from "./text.js";
 import { listNote } from "./wording.js";
 
 const PAGE_ROWS = 60;
@@ -149,8 +150,10 @@ export class ListView {
    * @param {string} category
    */
   #whyEmpty(lots, category) {
-    const { sales } = this.#page;
+    const { sales, news } = this.#page;
     if (!sales.isLoaded) return t(sales.isStalled ? "page.notAnswering" : "list.loading");
+    const cancelled = !sales.byId.size && news.items.filter(({ kind }) => kind === "sale-cancelled").pop();
+    if (cancelled) return t("news.saleCancelled", { title: shorten(cancelled.title ?? "") });
     if (category && hasLots(filterLots(sales, lots, this.#search)[this.#filter])) return t("list.otherCategory");
     return inputById("search").value.trim() ? t("list.noMatch") : t(EMPTY[this.#filter]);
   }

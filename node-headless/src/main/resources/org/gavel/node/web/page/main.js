@@ -5,10 +5,10 @@ import { Dialog } from "./dialog.js";
 import { startHandover } from "./handover.js";
 import { Language } from "./language.js";
 import { Messages } from "./messages.js";
+import { News } from "./news.js";
 import { Outbox } from "./outbox.js";
-import { Positions } from "./positions.js";
 import { Revocations } from "./revocations.js";
-import { Router } from "./router.js";
+import { parseLink, Router } from "./router.js";
 import { Sales } from "./sales.js";
 import { Screen } from "./screen.js";
 import { Servers } from "./servers.js";
@@ -39,7 +39,7 @@ page.outbox = new Outbox(store, page, (bid, answer) => page.messages.report(bid,
 page.touch = new Touch();
 page.dialog = new Dialog(page.touch);
 page.router = new Router(render, (link) => signIn(page, link));
-page.positions = new Positions(store, page);
+page.news = new News(store, page, parseLink(location.hash).read);
 page.messages = new Messages(page);
 page.language = new Language(store, page);
 const screen = new Screen(page);
@@ -65,9 +65,10 @@ function renderIn(delayMs) {
 function changeGuest(hasLeft) {
   if (hasLeft) {
     screen.clear();
-    page.positions.forget();
+    page.news.forget();
   }
   page.sales.setMe(undefined);
+  page.news.items = [];
   page.messages.clear();
   wake();
 }
@@ -82,6 +83,7 @@ function wake() {
 
 function readStore() {
   page.session.reload();
+  page.news.reload();
   page.outbox.resume();
   page.revocations.resume();
 }

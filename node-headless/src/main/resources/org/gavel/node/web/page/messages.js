@@ -1,11 +1,12 @@
 import { byId, element, setAttribute, setText, show } from "./dom.js";
 import { sleep } from "./http.js";
 import { sentences, t } from "./locale.js";
+import { subjectOf } from "./news.js";
+import { itemMessage } from "./news-wording.js";
 import { isStale } from "./outbox.js";
-import { newsOf, outlastsPosition } from "./position-news.js";
 import { linkTo } from "./router.js";
 import { lotKey } from "./sales.js";
-import { answerMessage, bidSentence, newsMessage } from "./wording.js";
+import { answerMessage, bidSentence } from "./wording.js";
 
 /** News that calls for action stays until it is dismissed. Other news goes away by itself. */
 const BRIEF_MS = 6000;
@@ -13,9 +14,15 @@ const READING_MS = 3000;
 const CATCH_UP_MS = 1500;
 const SLOW_BID_MS = 1500;
 
+/** @param {Message} message */
+const endOf = ({ tone }) => (tone === "plain" || tone === "good" ? performance.now() + BRIEF_MS : Infinity);
+
 /** Tells the guest what has happened, at an edge of the screen, where a message moves no row and no button. */
 export class Messages {
-  /** @type {Map<string, Message & {untilMs: number, hadLot: boolean}>} The latest message of each lot, oldest first. */
+  /**
+   * The messages that wait, oldest first: the news by its ID, and the latest answer of each lot by the lot's key.
+   * @type {Map<string, Message & {subject: string, untilMs?: number, hadLot?: boolean, item?: NewsItem}>}
+   */
   #messages = new Map();
   /** Counts the answers to the guest's bids, each of which may have added to a history. */
   answers = 0;
@@ -46,12 +53,18 @@ export class Messages {
    * @param {string} key the lot that the message is about
    */
   add(message, key = "") {
-    const isBrief = message.tone === "plain" || message.tone === "good";
+    const hadLot = this.#page.sales.lots.some((lot) => lot.key === key);
+    this.#put(key, { ...message, subject: key, hadLot, untilMs: endOf(message) });
+  }
+
+  /**
+   * @param {string} key
+   * @param {Message & {subject: string, untilMs?: number, hadLot?: boolean, item?: NewsItem}} message
+   */
+  #put(key, message) {
     this.#addedAtMs = performance.now();
     this.#messages.delete(key);
-    const hadLot = this.#page.sales.lots.some((lot) => lot.key === key);
-    this.#messages.set(key, { ...message, hadLot, untilMs: isBrief ? performance.now() + BRIEF_MS : Infinity });
-    this.#page.positions.setUnread(key, isBrief ? undefined : message.news);
+    this.#messages.set(key, message);
     this.announce(`${message.title}. ${message.text ?? ""}`);
   }
 
@@ -71,7 +84,7 @@ export class Messages {
    * @param {Answer} answer
    */
   async report(bid, answer) {
-    const { sales, positions } = this.#page;
+    const { sales, news } = this.#page;
     const isAccepted = answer.result === "accepted";
     const find = () => {
       const lot = sales.me && sales.find(bid.saleId, bid.lot);
@@ -87,21 +100,21 @@ export class Messages {
     const lot = find();
     const standing = lot && sales.standing(lot);
     const key = lotKey(bid.saleId, bid.lot);
-    if (isAccepted && standing) positions.update(lot);
+    // The answer says how the lot stands. Only the news of being outbid has to outlast a reload.
+    if (isAccepted && standing) news.markRead(news.about(key).filter(({ kind }) => kind !== "outbid"));
     this.answers++;
     this.add({ ...answerMessage(bid, answer, lot, standing), isRefusal: !isAccepted }, key);
   }
 
   render() {
-    const { sales, outbox, revocations, connection, router, positions } = this.#page;
+    const { sales, outbox, revocations, connection, router } = this.#page;
     const lots = new Map(sales.lots.map((lot) => [lot.key, lot]));
-    for (const lot of lots.values()) this.#watch(lot);
+    this.#takeNews(lots);
     this.#dropRefusalsOfOtherLots();
     for (const [key, { untilMs, isRefusal, hadLot }] of this.#messages) {
       const hasLostItsLot = hadLot && !isRefusal && sales.isLoaded && !lots.has(key);
-      if (hasLostItsLot || performance.now() > untilMs) this.#remove(key);
+      if (hasLostItsLot || performance.now() > (untilMs ?? Infinity)) this.#remove(key);
     }
-    positions.save(lots);
 
     const slow = outbox.bids.find((bid) => !isStale(bid) && Date.now() - bid.wantedAtMs > SLOW_BID_MS);
     const lost = sales.byId.size ? t("page.lost") : t("page.unreachable");
@@ -119,7 +132,9 @@ export class Messages {
     const [key, message] = [...this.#messages].filter(([, one]) => fits(one)).pop() ?? [""];
     show(byId("message"), message);
     if (!message) return;
-    const lot = lots.get(key);
+    // News counts as read only once it has been on the screen.
+    if (!document.hidden) message.untilMs ??= endOf(message);
+    const lot = lots.get(message.subject);
     const isElsewhere = lot && (router.route.lot !== lot.lot || router.route.sale !== lot.sale.saleId);
     setAttribute(byId("message"), "class", "banner " + message.tone);
     setText(byId("message-title"), message.title);
@@ -148,30 +163,43 @@ export class Messages {
     this.#openLot = open;
   }
 
-  /** @param {Lot} lot */
-  #watch(lot) {
-    const { sales, outbox, positions } = this.#page;
-    const pending = outbox.pendingOn(lot);
-    // The answer to the guest's own bid says what became of it.
-    if (pending && !isStale(pending)) return this.#remove(lot.key);
-    const change = positions.update(lot);
-    if (!change) return;
-    const { before, after } = change;
-    const word = (/** @type {News} */ news) => newsMessage(lot, news, after, sales.maximumCents(lot));
-    const news = newsOf(before, after);
-    const shown = this.#messages.get(lot.key);
-    const hasMoved = before && before.name !== after.name;
-    if (news) this.add(word(news), lot.key);
-    else if (hasMoved && !shown?.isRefusal && !outlastsPosition(after.unread)) this.#remove(lot.key);
-    // The price moves on while the message is shown.
-    else if (shown?.news) Object.assign(shown, word(shown.news));
-    else if (after.unread) this.add(word(after.unread), lot.key);
+  /**
+   * Brings the messages in line with the unread news. The price in a message moves on while it is shown.
+   * @param {Map<string, Lot>} lots
+   */
+  #takeNews(lots) {
+    const { sales, outbox, news } = this.#page;
+    const shown = new Set();
+    const bidding = new Set(outbox.bids.filter((bid) => !isStale(bid)).map((bid) => lotKey(bid.saleId, bid.lot)));
+    for (const key of bidding) this.#messages.delete(key);
+    for (const { item, isLatest } of news.unread) {
+      const subject = subjectOf(item);
+      const known = this.#messages.get(item.id);
+      const answer = this.#messages.get(subject);
+      // A guest who bids has seen the lot's message, and the answer says what became of the bid.
+      if (bidding.has(subject) && known) news.markRead([item]);
+      if (bidding.has(subject) || (item.kind === "outbid" && answer?.tone === "bad" && !answer.isRefusal)) continue;
+      const message = itemMessage(item, sales, isLatest);
+      if (!message) continue;
+      shown.add(item.id);
+      if (known) {
+        Object.assign(known, message);
+      } else {
+        if (lots.has(subject) && !answer?.isRefusal) this.#messages.delete(subject);
+        this.#put(item.id, { ...message, subject, item });
+      }
+    }
+    for (const [key, { item }] of this.#messages) if (item && !shown.has(key)) this.#messages.delete(key);
   }
 
   /** @param {string} key */
   #remove(key) {
+    const { news } = this.#page;
+    const { item, tone, isRefusal } = this.#messages.get(key) ?? {};
     this.#messages.delete(key);
-    this.#page.positions.setUnread(key);
+    // The answer that a bid is outbid at once has stood in for that news.
+    const stoodInFor = tone === "bad" && !isRefusal ? news.about(key).filter(({ kind }) => kind === "outbid") : [];
+    news.markRead(item ? [item] : stoodInFor);
   }
 
   /** @param {PendingBid | undefined} bid */

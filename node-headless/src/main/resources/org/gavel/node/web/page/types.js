@@ -99,19 +99,20 @@
  */
 
 /**
- * The guest's standing on a lot at one moment. A guest without a part in it has "none", or "closed" once it is over.
- * @typedef {object} Position
- * @property {Exclude<Standing, ""> | "none" | "closed"} name
- * @property {number} priceCents
- * @property {number} units how many the guest has of a lot with a fixed price
- * @property {News} [unread] the news that the guest has not dismissed yet
- */
-
-/**
- * A guest's news about a lot. "again" is a bid that binds the guest again, "wonLater" a win or its price after a
- * correction, "undone" a purchase whose lot is on sale again, and "notYetWon" a win that is only the highest bid again.
- * @typedef {Exclude<Standing, ""> | "again" | "atOnce" | "takenBack" | "wonLater" | "undone" | "reopened" | "notYetWon"
- *   | "fewer"} News
+ * One item of the guest's news, as openapi.json describes it.
+ * @typedef {object} NewsItem
+ * @property {string} id
+ * @property {string} kind
+ * @property {string} [saleId]
+ * @property {string} [lot]
+ * @property {string} [title]
+ * @property {number} [amountCents]
+ * @property {number} [previousCents]
+ * @property {number} [count]
+ * @property {string} [currency]
+ * @property {number} [decimals]
+ * @property {boolean} [partner]
+ * @property {boolean} [maximumSeen]
  */
 
 /**
@@ -230,6 +231,7 @@
  * @property {string} [join]
  * @property {string} [lang] the language that the guest has switched to
  * @property {string} [token]
+ * @property {string} [read] the marks of the news that the guest has read at another address
  * @property {string} [since] when this phone got the token; a card's link has none
  * @property {string} [moved] set when the token is the one that this phone has just used at another address
  * @property {string} [home] the server to which a search for the guest's paddle or a sign-out returns
@@ -245,7 +247,6 @@
  * @property {"good" | "bad" | "warn" | "plain"} tone
  * @property {string} title
  * @property {string} [text]
- * @property {News} [news] the message is worded again when its lot changes
  * @property {boolean} [isRefusal] the message is not carried along to other lots
  */
 
@@ -262,7 +263,7 @@
  * @property {import("./router.js").Router} router
  * @property {import("./dialog.js").Dialog} dialog
  * @property {import("./messages.js").Messages} messages
- * @property {import("./positions.js").Positions} positions
+ * @property {import("./news.js").News} news
  * @property {import("./touch.js").Touch} touch
  * @property {import("./language.js").Language} language
  * @property {() => void} render

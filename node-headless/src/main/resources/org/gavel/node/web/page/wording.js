@@ -20,26 +20,18 @@ export const STANDINGS = {
   bought: ["standing.bought", "good"],
 };
 
-/** @type {Record<News, [tone: Message["tone"], title: string, ...texts: string[]]>} */
-const NEWS = {
+/** @type {Record<Exclude<Standing, "">, [tone: Message["tone"], title: string, text: string]>} */
+const STANDING_MESSAGES = {
   winning: ["good", "news.winning", "news.againText"],
   reserve: ["warn", "news.highest", "news.belowReserve"],
-  again: ["warn", "news.again", "news.againText"],
   outbid: ["bad", "news.outbid", "news.outbidText"],
-  atOnce: ["bad", "news.atOnce", "news.atOnceText"],
   partner: ["good", "news.partner", "news.partnerText"],
-  takenBack: ["warn", "news.takenBack", "news.takenBackText"],
   won: ["good", "news.won", "news.wonText"],
-  wonLater: ["warn", "news.won", "news.wonText"],
   lost: ["plain", "news.lost", "news.lostText"],
-  reassigned: ["warn", "news.reassigned", "news.reassignedText"],
+  reassigned: ["warn", "news.reassigned", "news.seeBill"],
   unsold: ["plain", "news.unsold", "news.unsoldText"],
   cancelled: ["warn", "news.cancelled", "news.cancelledText"],
-  undone: ["warn", "news.cancelled", "news.cancelledText", "news.undoneText"],
-  reopened: ["warn", "news.reopened", "news.reopenedText"],
-  notYetWon: ["warn", "news.reopened", "news.notYetWonText", "news.againText"],
-  bought: ["warn", "news.bought", "news.unitsText"],
-  fewer: ["warn", "news.cancelled", "news.unitsText"],
+  bought: ["warn", "news.bought", "news.seeBill"],
 };
 
 const BID_SENTENCES = {
@@ -171,26 +163,20 @@ export function bidSentence({ kind, cents, count = 1, money, title }, state) {
 }
 
 /**
- * Words the news about a lot, with the lot's present price.
+ * Says how the guest stands on a lot, with the lot's present price.
  * @param {Lot} lot
- * @param {News} news
- * @param {{priceCents: number, units?: number}} position
- * @param {number} maximumCents the guest's maximum, which the history showed to everybody when it was outbid
+ * @param {Exclude<Standing, "">} standing
  * @returns {Message}
  */
-export function newsMessage(lot, news, { priceCents, units } = lot, maximumCents = 0) {
+export function standingMessage(lot, standing) {
   const values = {
-    price: formatMoney(priceCents, lot.sale),
+    price: formatMoney(lot.priceCents, lot.sale),
     title: shorten(lot.title),
     name: bidderName({ name: lot.leaderName, paddle: lot.paddle }),
-    number: units,
   };
-  const [tone, title, ...texts] = NEWS[news];
-  const text = sentences(
-    ...texts.map((key) => (key === "news.wonText" ? wonText(priceCents, lot.sale) : t(key, values))),
-    news === "again" && maximumCents > priceCents && exposedSentence(lot, maximumCents),
-  );
-  return { tone, title: t(title, values), text, news };
+  const [tone, title, key] = STANDING_MESSAGES[standing];
+  const text = key === "news.wonText" ? wonText(lot.priceCents, lot.sale) : t(key, values);
+  return { tone, title: t(title, values), text };
 }
 
 /**
@@ -206,7 +192,7 @@ export function answerMessage(bid, answer, lot, standing) {
   const { title } = bid;
   if (answer.code === "sale-over" || (answer.code === "no-such-sale" && isStale(bid))) {
     // An earlier attempt may have arrived in time.
-    if (lot && standing === "won") return newsMessage(lot, standing);
+    if (lot && standing === "won") return standingMessage(lot, standing);
     return {
       tone: "warn",
       title: t("news.finished"),
@@ -229,7 +215,7 @@ export function answerMessage(bid, answer, lot, standing) {
   }
   if (!answer.winning && (!standing || standing === "outbid" || standing === "partner")) {
     const text = t("news.atOnceText", { price });
-    return { tone: "bad", title: t("news.atOnce", { title }), text, news: "atOnce" };
+    return { tone: "bad", title: t("news.atOnce", { title }), text };
   }
   if (standing === "reserve") {
     const maximum = answer.maximumCents ?? (bid.kind === "maximumCents" ? bid.cents : 0);
@@ -239,7 +225,7 @@ export function answerMessage(bid, answer, lot, standing) {
     return { tone: "warn", title: t("news.highest", { title }), text };
   }
   const text = t(bid.kind === "maximumCents" ? "maximum.accepted" : "bid.accepted", { amount, price });
-  if (lot && standing && standing !== "winning") return newsMessage(lot, standing);
+  if (lot && standing && standing !== "winning") return standingMessage(lot, standing);
   return { tone: "good", title: t("news.winning", { title }), text };
 }
 
@@ -272,7 +258,7 @@ export const refusal = (code = "") => t(REJECTIONS.find(([codes]) => codes.test(
  * @param {number} cents
  * @param {PendingBid["money"]} sale
  */
-function wonText(cents, sale) {
+export function wonText(cents, sale) {
   return premiumSentence("news.wonPremium", cents, sale) || t("news.wonText", { price: formatMoney(cents, sale) });
 }
 
