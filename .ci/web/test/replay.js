@@ -12,6 +12,7 @@ class Page {
     for (const { type, data } of this.stream.push(new TextEncoder().encode(text))) {
       if (type === "beat") this.beat = { ...data, sales: data.sales.map((clock) => ({ ...clock, seq: 0 })) };
       else if (type === "me") this.sales.setMe(data);
+      else if (type === "news") assert.deepEqual(data, []);
       else if (type === "sales") this.sales.keepOnly(data.saleIds);
       else assert.ok(type === "sale" ? this.sales.apply(data) : this.sales.applyPrices(data, type === "early"));
     }

@@ -14,7 +14,7 @@ const WORDS = {
   unsold: ["plain", "news.unsold", "news.unsoldText"],
   withdrawn: ["warn", "news.withdrawn", "news.unsoldText"],
   reopened: ["warn", "news.reopened", "standing"],
-  "win-undone": ["warn", "news.reopened", "news.notYetWonText", "standing"],
+  "win-undone": ["warn", "news.cancelled", "news.cancelledText", "news.undoneText"],
   "bid-entered": ["warn", "news.bidEntered", "standing"],
   "maximum-entered": ["warn", "news.maximumEntered", "standing"],
   "bid-taken-back": ["warn", "news.takenBack", "standing", "news.takenBackText"],
@@ -38,6 +38,12 @@ const WORDS = {
   "bills-separated": ["warn", "news.separated", "news.seeBill"],
   "sale-cancelled": ["warn", "news.saleCancelled", "news.saleCancelledText"],
   "sale-restored": ["warn", "news.saleRestored", "news.seeBill"],
+};
+
+/** @type {typeof WORDS} The same where it differs for a guest whose bid binds them again. */
+const OF_HIGH_BIDDER = {
+  reopened: ["warn", "news.again", "standing"],
+  "win-undone": ["warn", "news.reopened", "news.notYetWonText", "standing"],
 };
 
 /** @type {typeof WORDS} The same for what another paddle of the guest's bill has done. */
@@ -64,7 +70,8 @@ export function itemMessage(item, sales, isLatest) {
     const standing = lot && sales.standing(lot);
     return lot && (standing === "outbid" || standing === "partner") ? standingMessage(lot, standing) : undefined;
   }
-  const [tone, title, ...texts] = (item.partner ? OF_PARTNER : WORDS)[item.kind] ?? [];
+  const [tone, title, ...texts] =
+    (item.partner ? OF_PARTNER : item.amountCents ? OF_HIGH_BIDDER : {})[item.kind] ?? WORDS[item.kind] ?? [];
   if (!tone || !title) return undefined;
   const { currency, decimals } = isOfLedger || !lot ? item : lot.sale;
   const money = { currency, decimals, premiumPermille: lot?.fixedPrice ? 0 : lot?.sale.premiumPermille };
