@@ -101,7 +101,7 @@ class DeskTest {
         studio.answer(house.say(late, SaleWord.begin()));
         studio.answer(house.say(late, SaleWord.bid("1", 25_00, 4)));
         studio.passUntil("the note is shown", () -> studio.shows("checkout-open-lots"));
-        studio.awaitText("#checkout-open-lots", "provisional. The guest is winning lot 1 Vase at €25");
+        studio.awaitText("#checkout-open-lots", "provisional. The guest is winning Vase (Late, lot 1) at €25");
         studio.awaitText("#checkout-balances", "To pay so far");
 
         studio.answer(house.say(late, SaleWord.closeLots("")));

@@ -44,6 +44,7 @@ public final class ClerkInput {
     private final ToLongFunction<String> amounts;
     private final LongFunction<String> money;
     private String doubt = "";
+    private boolean isAtAskingPrice;
     private List<SaleWord> further = List.of();
 
     /**
@@ -51,8 +52,9 @@ public final class ClerkInput {
      *
      * @param doubt sentences that say how an ambiguous line was read, or an empty string
      * @param further the purchases that follow the first one, if the line names several paddles
+     * @param isAtAskingPrice true for a bid whose amount was not typed
      */
-    public record Reading(SaleWord command, String doubt, List<SaleWord> further) {
+    public record Reading(SaleWord command, String doubt, List<SaleWord> further, boolean isAtAskingPrice) {
         /** Returns the commands to send, in order. */
         public List<SaleWord> commands() {
             return Stream.concat(Stream.of(command), further.stream()).toList();
@@ -98,7 +100,8 @@ public final class ClerkInput {
         SaleWord command = text.startsWith("#")
                 ? input.ofLot(text.substring(1).strip())
                 : input.command(text.replaceFirst("^/\\s*", ""));
-        return new Reading(command.withLot(sale.lotNumber(command.lot())), input.doubt, input.further);
+        return new Reading(
+                command.withLot(sale.lotNumber(command.lot())), input.doubt, input.further, input.isAtAskingPrice);
     }
 
     /** Parses a line that starts with a lot's number. */
@@ -216,7 +219,8 @@ public final class ClerkInput {
         }
         int paddle = paddle(firstWord(text));
         String offer = afterFirstWord(text);
-        return offer.isEmpty() ? SaleWord.bid(lot, minimumCents, paddle) : offer(lot, paddle, offer);
+        isAtAskingPrice = offer.isEmpty();
+        return isAtAskingPrice ? SaleWord.bid(lot, minimumCents, paddle) : offer(lot, paddle, offer);
     }
 
     /** Tells whether what follows a paddle is a bid of any kind. Max is also a name, so it needs an amount. */

@@ -7,8 +7,8 @@ import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.BillItem;
 import org.gavel.protocol.ledger.Guest;
-import org.gavel.protocol.ledger.Lead;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.OpenLead;
 import org.gavel.protocol.text.Plurals;
 
 /**
@@ -49,13 +49,16 @@ record BillView(String guest, StyledText collection, List<Line> lines, List<Bala
                 leads(ledger, ledger.leads(guest)));
     }
 
-    private static String leads(Ledger ledger, List<Lead> leads) {
+    private static String leads(Ledger ledger, List<OpenLead> leads) {
         if (leads.isEmpty()) {
             return "";
         }
         String first = leads.stream()
                 .limit(LEADS_SHOWN)
-                .map(lead -> (ledger.sale(lead.saleId()).single() ? "" : "lot " + lead.lot() + " ") + lead.title()
+                .map(lead -> lead.title()
+                        + (ledger.sale(lead.saleId()).single()
+                                ? ""
+                                : " (" + ledger.sale(lead.saleId()).title() + ", lot " + lead.lot() + ")")
                         + " at "
                         + LedgerModel.money(lead.price().cents(), lead.price().currency()))
                 .collect(Collectors.joining(", "));

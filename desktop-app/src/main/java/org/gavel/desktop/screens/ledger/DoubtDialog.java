@@ -1,10 +1,12 @@
 package org.gavel.desktop.screens.ledger;
 
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.node.client.prompts.Assessment;
+import org.gavel.node.client.prompts.Doubt;
 import org.gavel.node.client.prompts.Entry;
 
 /** Asks about a doubtful entry before it is recorded. */
@@ -27,7 +29,15 @@ public final class DoubtDialog {
         }
         Dialogs.confirm(
                 desk,
-                new Dialogs.Question(ID, assessment.question(), assessment.reasons(), assessment.action(), "Cancel"),
+                new Dialogs.Question(
+                        ID,
+                        assessment.question(),
+                        assessment.doubts().stream()
+                                .map(Doubt::sentence)
+                                .distinct()
+                                .collect(Collectors.joining("\n")),
+                        assessment.action(),
+                        "Cancel"),
                 record);
     }
 }

@@ -14,8 +14,8 @@ import org.gavel.node.text.language.GuestLanguage;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.BillItem;
 import org.gavel.protocol.ledger.Guest;
-import org.gavel.protocol.ledger.Lead;
 import org.gavel.protocol.ledger.Ledger;
+import org.gavel.protocol.ledger.OpenLead;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.web.EventField;
@@ -178,7 +178,7 @@ public final class BillsPage {
 
     /** Lists the open lots that the guest is winning. */
     private String leads(Ledger ledger, Bill bill) {
-        List<Lead> leads = ledger.leads(bill.guest());
+        List<OpenLead> leads = ledger.leads(bill.guest());
         if (leads.isEmpty()) {
             return "";
         }

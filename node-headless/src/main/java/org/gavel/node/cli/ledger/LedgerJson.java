@@ -6,9 +6,9 @@ import java.util.Locale;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.GrandTotal;
 import org.gavel.protocol.ledger.Guest;
-import org.gavel.protocol.ledger.Lead;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.protocol.ledger.OpenLead;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.ledger.Proceeds;
 import org.gavel.protocol.ledger.ResultRow;
@@ -60,7 +60,7 @@ final class LedgerJson {
                                 "priceCents", row.priceCents(),
                                 "premiumCents", row.premiumCents(),
                                 "collected", row.collected())));
-        List<Lead> leads = ledger.leads(bill.guest());
+        List<OpenLead> leads = ledger.leads(bill.guest());
         json.addProperty("provisional", !leads.isEmpty());
         json.add(
                 "winning",

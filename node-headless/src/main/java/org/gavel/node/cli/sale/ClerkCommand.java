@@ -394,9 +394,9 @@ public final class ClerkCommand extends BidderCommand {
 
         /** If a line sells to several paddles and fails, says how far it got, so that nobody is billed twice. */
         @Override
-        public void send(ClerkWorkflow.Step step, SaleWord command) {
+        public CompletableFuture<BidResult> send(ClerkWorkflow.Step step, SaleWord command) {
             try {
-                say(house, info, command);
+                return CompletableFuture.completedFuture(say(house, info, command, step.hasWaited()));
             } catch (ClientException e) {
                 if (step.isOfSeveral() || !workflow.backlog().isEmpty()) {
                     refuse("the command for paddle " + command.paddle()
@@ -418,25 +418,26 @@ public final class ClerkCommand extends BidderCommand {
         }
     }
 
-    private void say(AuctionHouse house, SaleInfo info, SaleWord command) {
+    /** Returns the answer, or null if the sale had ended already. */
+    private BidResult say(AuctionHouse house, SaleInfo info, SaleWord command, boolean hasWaited) {
         BidResult result;
         try {
             result = ClosingLots.say(house, info, command);
         } catch (RefusedException e) {
             if (reportIfEndedAlready(house, command)) {
-                return;
+                return null;
             }
             throw e;
         }
         if (!result.accepted() && reportIfEndedAlready(house, command)) {
-            return;
+            return null;
         }
         SaleInfo now = await(house.sale(sale));
         desk.info = now;
         if (!result.accepted()) {
             LotInfo lot = ClerkEntry.lotOf(command, now);
             boolean oneOfMany = command.action() == SaleAction.BUY_NOW && lot != null && lot.hasFixedPrice();
-            refuse((oneOfMany ? "paddle " + command.paddle() + ": " : "")
+            refuse((oneOfMany || hasWaited ? "paddle " + command.paddle() + ": " : "")
                     + (result.reason() == null
                             ? "the command was refused"
                             : SaleSentences.rejection(result.outcome().why(), Money::format)));
@@ -457,6 +458,7 @@ public final class ClerkCommand extends BidderCommand {
         }
         ledger.refundsAfter(result.outcome().undone().orElse(null))
                 .forEach(note -> context.lines().err(Tables.plain(note)));
+        return result;
     }
 
     /** A timed or silent sale ends by itself after its last lot, and then {@code end} has what it asked for. */

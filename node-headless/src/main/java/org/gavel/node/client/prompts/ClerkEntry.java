@@ -11,6 +11,7 @@ import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.auction.SaleAction;
+import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.SaleWay;
 import org.gavel.protocol.auction.SaleWord;
@@ -71,7 +72,9 @@ public record ClerkEntry(SaleWord command, String ambiguity, SaleInfo sale, Map<
         if (ambiguity.isEmpty()) {
             return found;
         }
-        return (found.isDoubtful() ? found : new Assessment(List.of(), "Send it?", "Send it"))
+        boolean hasQuestion = found.isDoubtful()
+                || command.bidKind() != null && !found.question().isEmpty();
+        return (hasQuestion ? found : new Assessment(List.of(), "Send it?", "Send it"))
                 .after(new Doubt(DoubtKind.AMBIGUOUS_LINE, ambiguity));
     }
 
@@ -180,7 +183,11 @@ public record ClerkEntry(SaleWord command, String ambiguity, SaleInfo sale, Map<
                                     DoubtKind.BELOW_INCREMENT,
                                     amount + " is below the asking price of " + asking + "."));
         }
-        return lot.priceCents() > 0 && command.amountCents() >= CorrectionDoubts.EXTRA_ZERO * lot.minimumCents()
+        // A guest's maximum reflects what the lot is worth, however low it starts.
+        SaleLot listed = command.bidKind() == BidKind.MAXIMUM ? sale.listed(lot.lot()) : null;
+        long usualCents =
+                Math.max(lot.minimumCents(), listed == null ? 0 : Math.max(listed.reserveCents(), listed.valueCents()));
+        return lot.priceCents() > 0 && command.amountCents() >= CorrectionDoubts.EXTRA_ZERO * usualCents
                 ? Optional.of(new Doubt(
                         DoubtKind.TENFOLD_PRICE, amount + " is at least ten times the asking price of " + asking + "."))
                 : Optional.empty();

@@ -2,6 +2,7 @@ package org.gavel.node.client.prompts;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -11,6 +12,9 @@ import org.gavel.protocol.auction.ReasonCode;
 import org.gavel.protocol.auction.RemovalPreview;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleWord;
+import org.gavel.protocol.client.BidResult;
+import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.money.AmountNotation;
 
 /**
@@ -38,7 +42,8 @@ public final class ClerkWorkflow {
         /** Looks up what a removal, or an undo for a paddle, would do. It completes on the workflow's thread. */
         CompletableFuture<RemovalPreview> preview(SaleWord command);
 
-        void send(Step step, SaleWord command);
+        /** Sends a command. The answer completes on the workflow's thread. */
+        CompletableFuture<BidResult> send(Step step, SaleWord command);
 
         /** Reports that a command is not sent, with a sentence that says why. */
         void leaveOut(Step step, String why);
@@ -47,8 +52,12 @@ public final class ClerkWorkflow {
         void onQuestionChanged();
     }
 
-    /** One command of a line. */
-    public record Step(ClerkInput.Reading line, SaleWord command) {
+    /**
+     * One command of a line.
+     *
+     * @param hasWaited true if the line was typed while a question was open
+     */
+    public record Step(ClerkInput.Reading line, SaleWord command, boolean hasWaited) {
         /** Returns true if the line sells to several paddles. */
         public boolean isOfSeveral() {
             return !line.further().isEmpty();
@@ -65,6 +74,8 @@ public final class ClerkWorkflow {
     private SaleWord confirmed;
     /** Says what the held removal or undo would do, or is empty. */
     private String effect = "";
+    /** The answer to the last command, which is null if none was sent or the sale has not answered. */
+    private CompletableFuture<BidResult> lastAnswer = CompletableFuture.completedFuture(null);
 
     public ClerkWorkflow(Desk desk) {
         this.desk = desk;
@@ -79,9 +90,14 @@ public final class ClerkWorkflow {
         };
     }
 
+    /** Returns true if nothing waits to be sent. */
+    public boolean isIdle() {
+        return held == null && waiting.isEmpty();
+    }
+
     /** Returns true if a line can be entered now. */
     public boolean accepts(ClerkInput.Reading line) {
-        return held == null || line.command().bidKind() != null;
+        return isIdle() || line.command().bidKind() != null;
     }
 
     /** Sends the commands of a line that this workflow {@link #accepts}, up to the first that has a question. */
@@ -89,7 +105,8 @@ public final class ClerkWorkflow {
         if (!accepts(line)) {
             throw new IllegalStateException("a question is open");
         }
-        line.commands().forEach(command -> waiting.add(new Step(line, command)));
+        boolean hasToWait = !isIdle();
+        line.commands().forEach(command -> waiting.add(new Step(line, command, hasToWait)));
         proceed();
     }
 
@@ -122,11 +139,11 @@ public final class ClerkWorkflow {
         Step step = held;
         held = null;
         if (yes) {
-            desk.send(step, confirmed);
+            send(step, confirmed);
         } else {
             desk.leaveOut(
                     step,
-                    step.isOfSeveral() || !waiting.isEmpty()
+                    step.isOfSeveral() || step.hasWaited || !waiting.isEmpty()
                             ? "Paddle " + step.command.paddle() + " was left out."
                             : DECLINED);
         }
@@ -141,17 +158,50 @@ public final class ClerkWorkflow {
 
     private void proceed() {
         while (held == null && !waiting.isEmpty()) {
-            Step step = waiting.poll();
+            boolean needsPrice = waiting.peek().hasWaited && waiting.peek().line.isAtAskingPrice();
+            if (needsPrice && !lastAnswer.isDone()) {
+                lastAnswer.thenRun(() -> {
+                    proceed();
+                    desk.onQuestionChanged();
+                });
+                return;
+            }
+            Step step = needsPrice ? atPresentPrice(waiting.poll()) : waiting.poll();
             held = step;
             effect = "";
             if (!assess()) {
                 held = null;
-                desk.send(step, step.command);
+                send(step, step.command);
             } else if (step.command.action() == SaleAction.REMOVE_BIDS
                     || RemovalSentences.isUndoOfBid(step.command, entry().sale())) {
                 preview(step);
             }
         }
+    }
+
+    private void send(Step step, SaleWord command) {
+        lastAnswer = desk.send(step, command).exceptionally(failure -> null);
+    }
+
+    /**
+     * A bid that waited without an amount was meant to top the bids before it. Nobody has seen the price that this
+     * comes to, so it has to be confirmed.
+     */
+    private Step atPresentPrice(Step step) {
+        SaleWord typed = step.command;
+        SaleInfo sale = desk.entry(typed, "").sale();
+        LotInfo lot = sale.lot(typed.lot());
+        BidResult last = lastAnswer.join();
+        // A window may show the last bid a moment after its answer.
+        long answeredCents = last != null && typed.lot().equals(last.outcome().lot()) ? last.minimumCents() : 0;
+        long cents = lot == null || !lot.isOpen() ? 0 : Math.max(lot.minimumCents(), answeredCents);
+        if (cents <= typed.amountCents()) {
+            return step;
+        }
+        SaleWord bid = SaleWord.bid(typed.lot(), cents, typed.paddle());
+        String doubt = "The asking price has risen from " + desk.notation().billed(typed.amountCents(), sale.currency())
+                + " while this bid waited.";
+        return new Step(new ClerkInput.Reading(bid, doubt, List.of(), false), bid, true);
     }
 
     private ClerkEntry entry() {

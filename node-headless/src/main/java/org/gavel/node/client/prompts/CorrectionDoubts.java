@@ -98,6 +98,13 @@ final class CorrectionDoubts {
         }
     }
 
+    /** Returns the doubts about somebody who would buy a lot, or whose bid would raise its price. */
+    static List<Doubt> aboutBidder(Ledger ledger, ResultRow row, Bidder bidder, AmountNotation notation) {
+        CorrectionDoubts found = new CorrectionDoubts(ledger, row, null, notation);
+        found.checkBuyer(bidder);
+        return found.doubts;
+    }
+
     private void checkBuyer(Bidder buyer) {
         // The ledger does not know the bidders of a sale that is left out of the bills.
         if (buyer.paddle() != 0 && ledger.guests(buyer.paddle()).isEmpty() && !ledger.isExcluded(row.saleId())) {

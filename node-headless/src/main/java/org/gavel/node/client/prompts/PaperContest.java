@@ -215,9 +215,13 @@ final class PaperContest {
 
     /** Returns the doubts that only a paper bid has, and not every correction. */
     Stream<Doubt> doubts() {
-        return last(true).stream()
+        Stream<Doubt> ofWinner = last(true).stream()
                 .map(Step::bid)
                 .flatMap(bid -> Stream.concat(lot.doubtAboutClaim(bid.cents).stream(), doubtAboutOwnBid(bid).stream()));
+        // A bid that a maximum answers buys nothing, but it sets the price that its rival pays.
+        Stream<Doubt> ofPrice = last().filter(step -> !step.isLeading).stream()
+                .flatMap(step -> CorrectionDoubts.aboutBidder(ledger, row, step.bid.bidder, notation).stream());
+        return Stream.concat(ofWinner, ofPrice);
     }
 
     private Optional<Doubt> doubtAboutOwnBid(Bid bid) {

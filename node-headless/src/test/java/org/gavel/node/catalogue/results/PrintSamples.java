@@ -23,9 +23,9 @@ import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bidder;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Gap;
-import org.gavel.protocol.ledger.Lead;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.protocol.ledger.OpenLead;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.ledger.SellerNames;
@@ -140,7 +140,7 @@ record PrintSamples(GuestLanguage words, UnaryOperator<String> typed) {
         }
         Ledger ledger = Ledger.of(sales, entries)
                 .withGaps(List.of(Gap.ofAll("A sale does not answer.")))
-                .withLeads(List.of(new Lead(
+                .withLeads(List.of(new OpenLead(
                         "fair-1",
                         "14",
                         typed.apply("Vase"),

@@ -84,6 +84,12 @@ class DeskSlipsTest {
     }
 
     @Test
+    void shouldAskBeforeAPaperBidOfAnUnknownPaddleRaisesTheWinnersPrice() throws IOException {
+        assertThat(enterOnPaper(USAGE, "2 88 150")).contains("Paddle 88 has neither a name nor a bid", "--yes");
+        assertThat(desk.run("ledger")).contains("no entries");
+    }
+
+    @Test
     void shouldHaveClosedEveryLotWhenCloseAllReturns() throws IOException {
         Files.writeString(
                 folder.resolve("many.csv"),
@@ -171,6 +177,7 @@ class DeskSlipsTest {
 
     @Test
     void shouldAnswerAPaperBidWithTheWinnersMaximumWithoutGivingItAway() throws IOException {
+        desk.run("guests 6 Ed Roth");
         assertThat(enterOnPaper(0, "2 6 150\n2 8 90"))
                 .contains("does not beat the maximum of", "does not beat line 1")
                 .doesNotContain("200");

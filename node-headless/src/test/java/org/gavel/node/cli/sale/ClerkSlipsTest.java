@@ -164,6 +164,28 @@ class ClerkSlipsTest {
     }
 
     @Test
+    void aPaddleThatHasWaitedBidsThePriceOfItsTurnOnceThatIsConfirmed() {
+        sellTheLampAndBidOnTheSofa();
+
+        prompt(true, "49 1100", "50", "51", "52 115", "no", "yes");
+
+        assertThat(program.err)
+                .contains(
+                        "The asking price has risen from 110.00 while this bid waited. Record 120.00 by paddle 51 on lot 2? (yes/no)")
+                .anyMatch(line -> line.startsWith("paddle 52: 115.00 is not enough"));
+        assertThat(String.join("\n", program.out)).containsSubsequence("110.00 by paddle 50", "120.00 by paddle 51");
+    }
+
+    @Test
+    void aMaximumIsComparedWithTheReserveToo() throws IOException {
+        Files.writeString(folder.resolve("lots.csv"), "lot,title,start price,reserve\n1,Rug,20,500\n");
+        program.run("sell", folder.resolve("lots.csv").toString(), "--way", "silent", "--each", "1h", "--as", "clara");
+
+        assertThat(clerk("#1 22 max 400")).isZero();
+        assertThat(clerk("#1 23 max 5000")).isEqualTo(2);
+    }
+
+    @Test
     void theRoomMayOpenLowAndBidHalfAnIncrement() {
         sellTheLampAndBidOnTheSofa();
         assertThat(clerk("49 105")).isEqualTo(2);

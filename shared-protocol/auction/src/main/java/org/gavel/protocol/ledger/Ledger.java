@@ -31,7 +31,7 @@ public final class Ledger {
     private final List<CheckedIn> checkedIn;
     private final List<Gap> gaps;
     /** They change with every bid, so nothing is computed from them. */
-    private final List<Lead> leads;
+    private final List<OpenLead> leads;
 
     private final Set<Integer> reversed;
     private final Billing billing;
@@ -43,7 +43,7 @@ public final class Ledger {
             List<LedgerEntry> entries,
             List<CheckedIn> checkedIn,
             List<Gap> gaps,
-            List<Lead> leads) {
+            List<OpenLead> leads) {
         this.leads = leads;
         this.checkedIn = List.copyOf(checkedIn);
         this.gaps = List.copyOf(gaps);
@@ -66,7 +66,7 @@ public final class Ledger {
             Set<Integer> reversed,
             Billing billing,
             List<Gap> gaps,
-            List<Lead> leads) {
+            List<OpenLead> leads) {
         this.leads = leads;
         this.sales = sales;
         this.checkedIn = List.copyOf(checkedIn);
@@ -163,14 +163,14 @@ public final class Ledger {
     }
 
     /** Returns this ledger with these high bids on open lots, in place of its own. */
-    public Ledger withLeads(List<Lead> found) {
+    public Ledger withLeads(List<OpenLead> found) {
         return found.equals(leads)
                 ? this
                 : new Ledger(sales, entries, checkedIn, reversed, billing, gaps, List.copyOf(found));
     }
 
     /** Returns the open lots that this guest is winning. While there is one, the guest's bills are provisional. */
-    public List<Lead> leads(Guest guest) {
+    public List<OpenLead> leads(Guest guest) {
         Guest own = guest(guest.reference()).orElse(guest);
         return billedLeads()
                 .filter(lead -> leader(lead).map(own::equals).orElseGet(() -> lead.bidder()
@@ -188,12 +188,12 @@ public final class Ledger {
                 .count();
     }
 
-    private Stream<Lead> billedLeads() {
+    private Stream<OpenLead> billedLeads() {
         return leads.stream().filter(lead -> !isExcluded(lead.saleId()));
     }
 
     /** A single auction's high bidder is a guest only if something else mentions them. */
-    private Optional<Guest> leader(Lead lead) {
+    private Optional<Guest> leader(OpenLead lead) {
         return guest(lead.bidder()).or(() -> guestWithId(lead.bidder().id()));
     }
 

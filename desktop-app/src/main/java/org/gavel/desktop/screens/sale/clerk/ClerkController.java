@@ -132,11 +132,22 @@ final class ClerkController {
 
     /** Sends the key's command, and returns false if the key does nothing at present. */
     boolean press(ClerkKey key) {
-        boolean applies = question().isEmpty() && key.appliesTo(desk.sale);
+        boolean applies = desk.workflow.isIdle() && key.appliesTo(desk.sale);
         if (applies) {
             submit(key.command(desk.sale));
         }
         return applies;
+    }
+
+    /** Returns true, after a reminder, if a question is open and a line cannot begin with this character. */
+    boolean refuses(String first) {
+        boolean isStray = question().isPresent()
+                && first.matches("\\p{L}")
+                && ClerkWorkflow.answerIn(first).isEmpty();
+        if (isStray) {
+            answered(ClerkWorkflow.ANSWER_FIRST, true);
+        }
+        return isStray;
     }
 
     /** Answers the question, if there is one. */
@@ -151,13 +162,13 @@ final class ClerkController {
 
     /** Sends a command, or holds it back with a question. */
     void submit(SaleWord command) {
-        enter(new ClerkInput.Reading(command, "", List.of()));
+        enter(new ClerkInput.Reading(command, "", List.of(), false));
     }
 
     private void enter(ClerkInput.Reading line) {
         if (!desk.workflow.accepts(line)) {
             answered("Nothing was sent. " + ClerkWorkflow.ANSWER_FIRST, true);
-        } else if (question().isPresent()) {
+        } else if (!desk.workflow.isIdle()) {
             desk.workflow.enter(line);
             answered(desk.workflow.backlog(), true);
         } else {
@@ -202,22 +213,25 @@ final class ClerkController {
         }
 
         @Override
-        public void send(ClerkWorkflow.Step step, SaleWord command) {
+        public CompletableFuture<BidResult> send(ClerkWorkflow.Step step, SaleWord command) {
             inFlight++;
             last = command;
             SaleModel target = sale;
             Replies line = replies;
-            String whose = step.isOfSeveral() ? "Paddle " + command.paddle() + ": " : "";
-            house.apply(sale.info().saleId(), command)
+            String whose = step.isOfSeveral() || step.hasWaited() ? "Paddle " + command.paddle() + ": " : "";
+            String start = step.hasWaited() ? "\n" : "";
+            return house.apply(sale.info().saleId(), command)
                     .whenCompleteAsync(
                             (result, failure) -> {
                                 inFlight--;
                                 if (failure != null) {
-                                    replied(line, whose + Failures.message(failure), true);
+                                    replied(line, start + whose + Failures.message(failure), true);
                                 } else {
                                     replied(
                                             line,
-                                            ClerkAnswers.of(target, command, result, appClock.now()),
+                                            start
+                                                    + (result.accepted() || step.isOfSeveral() ? "" : whose)
+                                                    + ClerkAnswers.of(target, command, result, appClock.now()),
                                             !result.accepted());
                                 }
                             },
@@ -226,7 +240,7 @@ final class ClerkController {
 
         @Override
         public void leaveOut(ClerkWorkflow.Step step, String why) {
-            replied(replies, LedgerModel.sentence(why), true);
+            replied(replies, (step.hasWaited() ? "\n" : "") + LedgerModel.sentence(why), true);
         }
 
         @Override

@@ -65,7 +65,10 @@ final class ClerkLine {
                     ClerkInput.read(typed, sale.info(), askingCents, sale.money()::parse, sale.money()::format);
             // A doubt may begin with its advice.
             return new ClerkInput.Reading(
-                    line.command(), withSlashes(" " + line.doubt()).substring(1), line.further());
+                    line.command(),
+                    withSlashes(" " + line.doubt()).substring(1),
+                    line.further(),
+                    line.isAtAskingPrice());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(withSlashes(LedgerModel.sentence(e.getMessage())), e);
         }

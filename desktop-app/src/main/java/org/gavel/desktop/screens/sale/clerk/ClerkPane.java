@@ -175,7 +175,7 @@ public final class ClerkPane extends HBox implements SaleTab {
         HBox.setHgrow(line, Priority.ALWAYS);
         line.addEventFilter(KeyEvent.KEY_TYPED, event -> {
             ClerkKey key = line.getText().isEmpty() ? ClerkKey.of(event.getCharacter()) : null;
-            if (key != null && press(key)) {
+            if (line.getText().isEmpty() && controller.refuses(event.getCharacter()) || key != null && press(key)) {
                 event.consume();
             }
         });
@@ -300,7 +300,7 @@ public final class ClerkPane extends HBox implements SaleTab {
                 front == null ? -1 : sale.leftMs(front.lot(), desk.view().get().nowMs());
         clock.setText(leftMs < 0 ? "" : Durations.clock(leftMs));
         askingPrice.setText(
-                open && !front.lot().hasFixedPrice()
+                open && !front.lot().hasFixedPrice() && controller.question().isEmpty()
                         ? sale.money().format(front.lot().minimumCents()) + " for"
                         : "");
         answer.setText(controller.answer());

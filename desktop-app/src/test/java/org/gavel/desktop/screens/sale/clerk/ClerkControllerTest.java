@@ -148,6 +148,24 @@ class ClerkControllerTest {
     }
 
     @Test
+    void shouldPriceAWaitingPaddleOnlyAfterTheAnswerToTheBidBeforeIt() {
+        clerk.type("17 900");
+        clerk.type("18");
+        assertThat(clerk.refuses("g")).isTrue();
+        assertThat(clerk.refuses("y")).isFalse();
+        clerk.type("y");
+        assertThat(clerk.press(ClerkKey.SOLD)).isFalse();
+
+        answer.complete(new BidResult(
+                9,
+                ReportedOutcome.of("{\"type\":\"bid\",\"result\":\"accepted\",\"lot\":\"1\",\"minimumCents\":95000}")));
+
+        assertThat(clerk.question().orElseThrow().text()).contains("has risen", "950.00 by paddle 18");
+        clerk.type("y");
+        assertThat(sent).containsExactly(SaleWord.bid("1", 90_000, 17), SaleWord.bid("1", 95_000, 18));
+    }
+
+    @Test
     void shouldKeepAQuestionWhileAnotherSaleIsShown() {
         SaleModel other = new SaleModel(SampleSale.ME, "", 0, false);
         other.update(List.of(), SaleInfoBuilder.aSale("other-2", "Other").build(), 0);

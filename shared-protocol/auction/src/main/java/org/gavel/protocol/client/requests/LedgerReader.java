@@ -25,9 +25,9 @@ import org.gavel.protocol.ledger.CheckedIn;
 import org.gavel.protocol.ledger.EntryJson;
 import org.gavel.protocol.ledger.Gap;
 import org.gavel.protocol.ledger.LabCurrency;
-import org.gavel.protocol.ledger.Lead;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerEntry;
+import org.gavel.protocol.ledger.OpenLead;
 import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.ledger.SingleAuctions;
 import org.gavel.protocol.messages.RequestKind;
@@ -70,7 +70,7 @@ public final class LedgerReader {
     private record Part(SaleResult result, Gap gap) {}
 
     /** The last state of a sale that was read, and its result. */
-    private record Known(SaleInfo sale, SaleResult result, List<Lead> leads) {
+    private record Known(SaleInfo sale, SaleResult result, List<OpenLead> leads) {
         /** Returns true if only the clock has moved on. A session then returns the same lists, so this is quick. */
         boolean isStill(SaleInfo now) {
             return now.position().seq() == sale.position().seq()
@@ -304,7 +304,7 @@ public final class LedgerReader {
         return last;
     }
 
-    private List<Lead> leads(AuctionInfo auction) {
+    private List<OpenLead> leads(AuctionInfo auction) {
         if (!auction.isSale()) {
             return Leads.of(auction);
         }

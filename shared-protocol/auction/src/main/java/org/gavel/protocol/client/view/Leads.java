@@ -9,13 +9,13 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Amount;
 import org.gavel.protocol.ledger.Bidder;
-import org.gavel.protocol.ledger.Lead;
+import org.gavel.protocol.ledger.OpenLead;
 
 /** Finds who is winning the open lots of sales and single auctions. */
 public final class Leads {
     private Leads() {}
 
-    public static List<Lead> of(SaleInfo sale) {
+    public static List<OpenLead> of(SaleInfo sale) {
         return sale.lots().stream()
                 .filter(lot -> lot.isOpen()
                         && !lot.hasFixedPrice()
@@ -24,22 +24,23 @@ public final class Leads {
                 .toList();
     }
 
-    private static Lead of(SaleInfo sale, LotInfo lot) {
+    private static OpenLead of(SaleInfo sale, LotInfo lot) {
         LotInfo.HighBidder high = lot.highBidder();
         Bidder bidder = new Bidder(
                 sale.saleId(), Uid.parseHex(high.id()), high.paddle(), Objects.requireNonNullElse(high.name(), ""));
-        return new Lead(sale.saleId(), lot.lot(), lot.title(), bidder, new Amount(lot.priceCents(), sale.currency()));
+        return new OpenLead(
+                sale.saleId(), lot.lot(), lot.title(), bidder, new Amount(lot.priceCents(), sale.currency()));
     }
 
     /** Returns the lead of an auction of one item, as the manager last heard of it. */
-    public static List<Lead> of(AuctionInfo auction) {
+    public static List<OpenLead> of(AuctionInfo auction) {
         AuctionInfo.Bidding bidding = auction.bidding();
         if (auction.status().isOver() || bidding.leaderId() == null) {
             return List.of();
         }
         HistoryLine.Person high = new HistoryLine.Person(
                 Uid.parseHex(bidding.leaderId()), Objects.requireNonNullElse(bidding.leader(), ""), 0);
-        return List.of(new Lead(
+        return List.of(new OpenLead(
                 auction.auctionId(),
                 auction.itemId(),
                 auction.title(),

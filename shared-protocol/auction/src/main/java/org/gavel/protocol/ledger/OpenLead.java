@@ -5,4 +5,4 @@ package org.gavel.protocol.ledger;
  *
  * @param lot the lot number, or the item ID of a single auction
  */
-public record Lead(String saleId, String lot, String title, Bidder bidder, Amount price) {}
+public record OpenLead(String saleId, String lot, String title, Bidder bidder, Amount price) {}
