@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
@@ -30,6 +31,7 @@ import org.gavel.node.catalogue.lots.LotsFileException;
 import org.gavel.node.catalogue.lots.Meaning;
 import org.gavel.node.catalogue.lots.Reading;
 import org.gavel.node.client.prompts.GuestListImport;
+import org.gavel.node.client.prompts.ListText;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
@@ -55,7 +57,12 @@ final class GuestImport {
     record Preview(
             Reading reading, GuestListImport entry, List<GuestList.Guest> withContacts, String text, Preview numbered) {
         static Preview empty(Reading reading, String text) {
-            return new Preview(reading, new GuestListImport(Ledger.EMPTY, List.of(), List.of()), List.of(), text, null);
+            return new Preview(
+                    reading,
+                    new GuestListImport(new ListText(Optional.empty()), Ledger.EMPTY, List.of(), List.of()),
+                    List.of(),
+                    text,
+                    null);
         }
 
         List<Change> entries() {
@@ -116,7 +123,8 @@ final class GuestImport {
                     : summary(list, list.renames(ledger, known));
             return new Preview(
                     list.reading(),
-                    new GuestListImport(ledger, entries, list.inheritedContacts(ledger, known)),
+                    new GuestListImport(
+                            list.reading().decoding().entry(), ledger, entries, list.inheritedContacts(ledger, known)),
                     contacts,
                     list.guests().isEmpty() ? NO_PADDLES : text,
                     numbered);

@@ -297,7 +297,6 @@ public final class GuestsCommand extends EntryCommand {
     private void importList(AuctionHouse house, GuestList listed) {
         Decoding decoding = listed.reading().decoding();
         decoding.besideDoubt(listed.report()).forEach(this::notice);
-        Question.confirm(context, yes, decoding.entry());
         GuestList guests = withPaddles(house, listed);
         guests.unnumberedNote().ifPresent(note -> notice(note + "; --number-guests gives them paddles"));
         Ledger before = await(house.ledger());
@@ -306,7 +305,7 @@ public final class GuestsCommand extends EntryCommand {
         GuestContacts known = await(withContacts.isEmpty() ? house.visibleContacts() : house.contacts());
         guests.requireRoomForContacts(known);
         List<Change> changes = guests.namings(before);
-        confirm(new GuestListImport(before, changes, guests.inheritedContacts(before, known)));
+        confirm(new GuestListImport(decoding.entry(), before, changes, guests.inheritedContacts(before, known)));
         if (changes.isEmpty()) {
             notice("all guests on the list already have their names");
         }
