@@ -25,6 +25,7 @@ function openPage(store = new Map(), moved = undefined) {
     replaceChildren(...children) {
       this.append(...children);
     },
+    style: { setProperty() {} },
     setAttribute(name, value) {
       this[name] = value;
     },

@@ -40,10 +40,11 @@ test("any name of the sale's currency is read, and another currency is refused",
   for (const [currency, text] of examples.sameCurrency)
     assert.deepEqual(parseMoney(text, sale(currency)), { cents: 500 }, text);
   for (const [currency, text] of examples.otherCurrency)
-    assert.equal(
-      shown(parseMoney(text, sale(currency)).error ?? ""),
-      `Type the amount in the sale’s currency (${currency}).`,
-    );
+    assert.ok(shown(parseMoney(text, sale(currency)).error ?? "").endsWith(`in the sale’s currency (${currency}).`));
+});
+
+test("a word beside an amount is named, and is not called a currency", () => {
+  assert.match(shown(parseMoney("2 mille", sale("€")).error), /^“mille” cannot be part of the amount\./);
 });
 
 test("amounts that the terminal shows are read to the cent", () => {

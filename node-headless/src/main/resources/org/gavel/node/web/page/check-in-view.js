@@ -40,15 +40,13 @@ export class CheckInView {
       if (!this.#busy) this.#search("");
     };
     byId("check-in-other").onclick = () => {
-      this.#namesake = page.session.failedSearch?.name ?? "";
-      this.#isOtherGuest = true;
-      page.session.failedSearch = undefined;
-      page.render();
-      if (!this.#namesake) return byId("name").focus();
-      // The search for the paddle may have loaded the page again.
-      inputById("name").value = this.#namesake;
-      inputById("contact").value = page.session.proposedContact;
-      this.#submit();
+      this.#namesake = this.#returnToForm();
+      if (this.#namesake) this.#submit();
+      else byId("name").focus();
+    };
+    byId("check-in-rename").onclick = () => {
+      this.#returnToForm();
+      byId("name").focus();
     };
     byId("check-in-later").onclick = () => {
       this.isPostponed = true;
@@ -82,6 +80,7 @@ export class CheckInView {
         : t("checkIn.otherGuest");
     setText(byId("check-in-problem"), advice(!!checkInClosed, taken, refused));
     setText(byId("check-in-other"), signsIn && !checkInClosed && other);
+    show(byId("check-in-rename"), taken && !checkInClosed);
     // An erasure has revoked the card and its code too.
     setText(byId("check-in-intro"), !refused?.isErased && (signsIn ? t("signIn.intro") : t("checkIn.intro")));
     show(byId("check-in-form"), !signsIn);
@@ -98,6 +97,21 @@ export class CheckInView {
     show(byId("code-field"), session.needsJoinCode);
     show(byId("check-in-later"), !session.needsJoinCode);
     return t("checkIn.action");
+  }
+
+  /** Shows the form for new guests again. It returns the name that was in use, or "". */
+  #returnToForm() {
+    const { session, render } = this.#page;
+    const name = session.failedSearch?.name ?? "";
+    this.#isOtherGuest = true;
+    session.failedSearch = undefined;
+    render();
+    if (name) {
+      // The search for the paddle may have loaded the page again.
+      inputById("name").value = name;
+      inputById("contact").value = session.proposedContact;
+    }
+    return name;
   }
 
   async #submit() {

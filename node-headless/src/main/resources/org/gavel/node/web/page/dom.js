@@ -1,5 +1,5 @@
 // Builds and updates elements. Text only ever becomes text nodes.
-import { splitVerbatim } from "./text.js";
+import { isAmount, splitVerbatim } from "./text.js";
 
 /** @type {WeakMap<Element, string>} The text that each element was given. A translator may have replaced it since. */
 const written = new WeakMap();
@@ -35,6 +35,10 @@ function content(text) {
     if (index % 2 === 0) return part;
     const kept = element("span", "", part);
     kept.setAttribute("translate", "no");
+    if (isAmount(part, text)) {
+      kept.className = "amount";
+      kept.style.setProperty("--characters", String(part.length));
+    }
     return kept;
   });
   return element("span", "parts", ...nodes.filter(Boolean));

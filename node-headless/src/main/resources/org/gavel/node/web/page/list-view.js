@@ -124,14 +124,17 @@ export class ListView {
     const { current, ended } = this.#shown;
     const query = inputById("search").value.trim();
     const row = (/** @type {Lot} */ lot) => this.#rows.render(sales.find(lot.sale.saleId, lot.lot) ?? lot);
-    /** @type {Map<string, HTMLElement[]>} */
-    const groups = new Map();
-    for (const lot of current.slice(0, this.#limit)) {
-      const name = hasHeadings ? groupName(lot.sale) : "";
-      if (!groups.has(name)) groups.set(name, name ? [this.#heading(lot.sale)] : []);
-      groups.get(name)?.push(row(lot));
-    }
-    setChildren(byId("current"), [...groups.values()].flat());
+    const grouped = (/** @type {Lot[]} */ lots, /** @type {boolean} */ haveEnded) => {
+      /** @type {Map<string, HTMLElement[]>} */
+      const groups = new Map();
+      for (const lot of lots.slice(0, this.#limit)) {
+        const name = hasHeadings ? groupName(lot.sale) : "";
+        if (!groups.has(name)) groups.set(name, name ? [this.#heading(lot.sale, haveEnded)] : []);
+        groups.get(name)?.push(row(lot));
+      }
+      return [...groups.values()].flat();
+    };
+    setChildren(byId("current"), grouped(current, false));
     show(byId("current-more"), current.length > this.#limit);
 
     const isForced = !!query || !current.length;
@@ -141,7 +144,7 @@ export class ListView {
     byId("ended-toggle").toggleAttribute("disabled", isForced);
     setAttribute(byId("ended-toggle"), "aria-expanded", isOpen);
     setText(byId("ended-count"), t(won ? "list.countWon" : "list.count", { count: ended.length, won }));
-    setChildren(byId("ended"), isOpen ? ended.slice(0, this.#limit).map(row) : []);
+    setChildren(byId("ended"), isOpen ? grouped(ended, true) : []);
     show(byId("ended-more"), isOpen && ended.length > this.#limit);
   }
 
@@ -170,12 +173,17 @@ export class ListView {
     return rows.find((row) => row.getBoundingClientRect().top > 0);
   }
 
-  /** @param {Sale} sale */
-  #heading(sale) {
+  /**
+   * @param {Sale} sale
+   * @param {boolean} isOfEndedLots
+   */
+  #heading(sale, isOfEndedLots) {
     const name = groupName(sale);
-    const heading = this.#headings.get(name) ?? element("li", "group", element("h2", "", name), element("p", "muted"));
-    this.#headings.set(name, heading);
-    setText(/** @type {HTMLElement} */ (heading.lastChild), sale.way !== "single" && listNote(this.#page.sales, sale));
+    const key = `${isOfEndedLots} ${name}`;
+    const heading = this.#headings.get(key) ?? element("li", "group", element("h2", "", name), element("p", "muted"));
+    this.#headings.set(key, heading);
+    const note = !isOfEndedLots && sale.way !== "single" && listNote(this.#page.sales, sale);
+    setText(/** @type {HTMLElement} */ (heading.lastChild), note);
     return heading;
   }
 

@@ -1,7 +1,7 @@
 // Writes and reads amounts by the rules of org.gavel.protocol.money.AmountFormat.
 import { plainDigits } from "./digits.js";
 import { locale, t } from "./locale.js";
-import { verbatim } from "./text.js";
+import { isolate, markAmount, shorten, verbatim } from "./text.js";
 
 const CENTS_MAX = 9e15;
 const CODE_CHARS_MAX = 3;
@@ -29,7 +29,7 @@ export function formatMoney(cents, { currency = "", decimals }, aligned = false)
   const bare = isAmbiguous(whole) ? whole.replace(group, SPACE) : whole;
   const number = hasFraction ? whole + decimal + digits.slice(-2) : bare;
   const gap = currency && (!isSymbol || spaced) ? SPACE : "";
-  return verbatim(
+  return markAmount(
     (cents < 0 ? "−" : "") + (currencyFirst && !isWord ? currency + gap + number : number + gap + currency),
   );
 }
@@ -68,12 +68,16 @@ export function parseMoney(text, { currency = "", spellings = [], thousandths = 
     [before, number] = [before + ".", number.slice(1)];
   }
   const parts = NUMBER.exec(number);
-  const others = [before, behind]
-    .map((word) => word.normalize("NFKD").replace(/[\p{M}\s.]/gu, ""))
-    .filter((word) => word && !(currency ? spellings.includes(word) : SYMBOL.test(word)));
+  const others = [before, behind].filter((typed) => {
+    const word = typed.normalize("NFKD").replace(/[\p{M}\s.]/gu, "");
+    return word && !(currency ? spellings.includes(word) : SYMBOL.test(word));
+  });
   const isNumber = around && parts && !(parts[3] && parts[1]?.includes(parts[3])) && !/^\s*[.,]/.test(behind);
-  if (isNumber && currency && others.some((word) => /\p{Sc}|\p{L}{2}/u.test(word))) {
-    return { cents: 0, error: t("amount.otherCurrency", { currency: verbatim(currency) }) };
+  const other = others.find((word) => /\p{Sc}|\p{L}{2}/u.test(word))?.trim();
+  if (isNumber && currency && other) {
+    // Only a symbol is surely a currency. A word may also be a factor, such as "mille".
+    const values = { currency: verbatim(currency), word: verbatim(shorten(isolate(other))) };
+    return { cents: 0, error: t(/\p{Sc}/u.test(other) ? "amount.otherCurrency" : "amount.word", values) };
   }
   if (!isNumber || others.length) return { cents: 0, error: t("amount.invalid", { amount: formatMoney(12550, {}) }) };
   const cents = Number((parts[1] ?? "").replace(/\D/g, "") + (parts[4] ?? "").padEnd(2, "0"));

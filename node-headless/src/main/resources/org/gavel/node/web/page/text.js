@@ -5,6 +5,8 @@ export const LOT_TEXTS = /** @type {const} */ (["title", "description", "seller"
 const USER_FIELDS = new Set([...LOT_TEXTS, "name", "leaderName", "currency"]);
 const TITLE_CHARS_MAX = 40;
 const VERBATIM = "\ufdd0";
+const AMOUNT = "\ufdd1";
+const MARKS = /[\ufdd0\ufdd1]/g;
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10fff}\u{1e800}-\u{1efff}]/u;
 
 /**
@@ -13,23 +15,36 @@ const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc\u{10800}-\u{10ff
  */
 export function isolate(text) {
   return text
-    .replaceAll(VERBATIM, "")
+    .replace(MARKS, "")
     .replace(/\p{Bidi_Control}/gu, "")
     .replace(/.+/g, (line) => (RIGHT_TO_LEFT.test(line) ? `\u2068${line}\u2069` : line));
 }
 
 /**
- * Marks an amount, a code or a name, so that a browser's translation leaves it alone, also within a sentence. The
+ * Marks a number, a code or a name, so that a browser's translation leaves it alone, also within a sentence. The
  * marks are a character that Unicode reserves for a program's own use, and never reach the document.
  * @param {string} text
  */
 export const verbatim = (text) => text && VERBATIM + splitVerbatim(text).join("") + VERBATIM;
 
 /**
+ * Marks an amount, which is verbatim too, and is never broken across lines.
+ * @param {string} text
+ */
+export const markAmount = (text) => AMOUNT + text + AMOUNT;
+
+/**
+ * Says whether a verbatim part of a text is an amount.
+ * @param {string} part
+ * @param {string} text
+ */
+export const isAmount = (part, text) => text.includes(markAmount(part));
+
+/**
  * Splits a text so that its verbatim parts have the odd indexes.
  * @param {string} text
  */
-export const splitVerbatim = (text) => text.split(VERBATIM);
+export const splitVerbatim = (text) => text.split(MARKS);
 
 /**
  * Cuts a long title, so that the rest of a message stays in sight.

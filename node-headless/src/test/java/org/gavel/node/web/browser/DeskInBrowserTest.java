@@ -60,6 +60,21 @@ class DeskInBrowserTest extends SharedSale {
     }
 
     @Test
+    void shouldLeadBackToTheFormIfTheNameIsInUse() throws Exception {
+        venue.expectStatus(409, "/bidders");
+        openWithListedGuest(6, "Eva Lund");
+        page.type("textbox", "Your name", "Eva Lund");
+        page.tap("Check in");
+
+        page.tap("Change the name");
+
+        assertThat(page.find("textbox", "Your name").getDomProperty("value")).isEqualTo("Eva Lund");
+        page.type("textbox", "Your name", "Eva Lundgren");
+        page.tap("Check in");
+        page.awaitAnnounced("Eva Lundgren");
+    }
+
+    @Test
     void shouldLetANamesakeGoOnAndKeepHisContactDetails() throws Exception {
         venue.expectStatus(409, "/bidders");
         venue.expectStatus(400, "/bidders");

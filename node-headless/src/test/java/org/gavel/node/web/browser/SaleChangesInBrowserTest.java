@@ -63,7 +63,11 @@ class SaleChangesInBrowserTest {
             await(cluster.clerk().cancelSale(sale, "a false start"));
             page.awaitText("This lot is not on sale");
             page.awaitNoText("Teapot");
+            page.awaitIn("region", "Message", "The sale Evening was cancelled", "not on your bill");
             assertThat(rival.bid(sale, "1", "amountCents", 30_00).problem()).isEqualTo("404 no-such-sale");
+            page.open(venue.east.url());
+            page.awaitIn("main", "", "The sale Evening was cancelled");
+            assertThat(page.text()).doesNotContain("There are no lots yet");
             assertThat(rival.get(Phone.API + "/sales").text() + rival.me()).doesNotContain(sale);
             venue.assertCleanConsole();
         }

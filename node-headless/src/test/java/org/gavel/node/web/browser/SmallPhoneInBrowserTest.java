@@ -3,6 +3,7 @@ package org.gavel.node.web.browser;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
@@ -24,6 +25,26 @@ class SmallPhoneInBrowserTest extends SharedSale {
             const isDueWhole = due.offsetHeight < 1.5 * parseFloat(getComputedStyle(due).lineHeight);
             return isDueWhole && !more.length && line.right <= card.right
               && !covers(document.querySelector("#bill-due p").getBoundingClientRect());
+            """;
+
+    private static final String BROKEN_AMOUNTS =
+            """
+            const broken = [];
+            const texts = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
+            for (let text; (text = texts.nextNode()); ) {
+              const holder = text.parentElement;
+              if (!/€\\d/.test(text.data) || !holder.checkVisibility() || holder.closest("[aria-live]")) continue;
+              const range = new Range();
+              range.selectNodeContents(text);
+              const [line, ...more] = range.getClientRects();
+              let fits = !more.length;
+              for (let part = holder; part; part = part.parentElement) {
+                const frame = part.getBoundingClientRect();
+                fits &&= line.left >= frame.left - 1 && line.right <= Math.min(frame.right, arguments[0]) + 1;
+              }
+              if (!fits) broken.push(`${text.data} in #${holder.closest("[id]").id}`);
+            }
+            return broken.join(", ");
             """;
 
     @Override
@@ -49,6 +70,51 @@ class SmallPhoneInBrowserTest extends SharedSale {
                         .isEqualTo(true);
             }
         }
+    }
+
+    @Test
+    void shouldNeverBreakAnAmount() throws Exception {
+        venue.cluster.command(
+                sale,
+                SaleWord.lots(List.of(
+                        SaleLot.takingBids("Y", LotTexts.of("Yacht", ""), 1_000_000_50, 1_000_00, 0, 1_250_000_50))));
+        page.open(links().lot(sale, "Y"));
+        page.checkIn("Cleo");
+        page.tap("Buy now*");
+        page.find("button", "Buy for*");
+        assertAmountsAreWhole("question");
+        page.tap("Cancel");
+        page.tap("Bid €1,000,000.50");
+        page.awaitAnnounced("You are winning Yacht");
+        assertAmountsAreWhole("lot");
+        venue.cluster.command(sale, SaleWord.closeLots("Y"));
+        page.awaitAnnounced("You won Yacht");
+        assertAmountsAreWhole("sold lot");
+        page.tap("link", "Paddle *");
+        page.awaitText("To pay so far");
+        assertAmountsAreWhole("bill");
+        page.open(venue.east.url());
+        page.tap("Ended*");
+        page.awaitText("Yacht");
+        assertAmountsAreWhole("list");
+    }
+
+    private void assertAmountsAreWhole(String screen) {
+        for (int pixels = 48; pixels >= 16; pixels -= 4) {
+            venue.browser.devTools("Page.setFontSizes", Map.of("fontSizes", Map.of("standard", pixels)));
+            assertThat(page.script(BROKEN_AMOUNTS, Device.SMALLEST.width()))
+                    .as("broken amounts on the %s with text of %d px", screen, pixels)
+                    .isEqualTo("");
+        }
+    }
+
+    @Test
+    void shouldNameAWordThatCannotBePartOfAnAmount() throws Exception {
+        arriveAtLot("Dora");
+
+        page.bidOtherAmount("2 mille");
+
+        page.awaitText("“mille” cannot be part of the amount.");
     }
 
     @Test

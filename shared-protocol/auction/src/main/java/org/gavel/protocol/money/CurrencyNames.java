@@ -20,7 +20,8 @@ import java.util.stream.Collectors;
 final class CurrencyNames {
     /**
      * Each line gives codes, and names that may mean any of them. The names after a bar are also ordinary words or
-     * single letters, so they count only where their currency is expected. The symbols are those of the Unicode CLDR.
+     * single letters, so they count only where their currency is expected. A name of several words is written without
+     * its spaces. The symbols are those of the Unicode CLDR.
      */
     private static final String TABLE =
             """
@@ -29,7 +30,7 @@ final class CurrencyNames {
             ARS CLP COP CUP DOP MXN PHP UYU: peso pesos
             ARS BRL CLP COP CUP CVE DOP MOP MXN NIO TOP UYU WST: $
             EGP FKP GBP GIP LBP SDG SHP SSP SYP: £ pound pounds | pfund pond livre livres libra libras
-            GBP: sterling sterlina sterline sterlin
+            GBP: poundssterling livressterling sterling sterlina sterline sterlin
             BIF CDF CHF DJF GNF KMF RWF XAF XOF XPF: fr franc francs franken franchi | frank franco francos frang f
             DKK ISK NOK SEK: kr krona kronor krone kroner krónur kronen | crown crowns
             INR LKR MUR NPR PKR SCR: rs rupee rupees
@@ -40,11 +41,11 @@ final class CurrencyNames {
             BYN RUB: ruble rubles rouble roubles руб
             MDL RON: lei leu
             EUR: € euro euros
-            TRY: ₺ tl lira liras lire lirası
+            TRY: ₺ tl lira liras lire lirası lirasi türklirası türklirasi turkishlira
             JPY: ¥ 円 yen
             CNY: ¥ cn¥ 元 yuan rmb
             KRW: ₩ 원 | won
-            USD: us$ $us u$s
+            USD: us$ $us u$s usdollar usdollars
             PAB USD: b/
             CAD: ca$ $ca can$ c$
             AUD: a$ au$
@@ -60,7 +61,7 @@ final class CurrencyNames {
             TOP: t$
             WST: ws$
             BRL: r$ reais | real
-            CHF: sfr
+            CHF: sfr swissfrancs schweizerfranken francssuisses franchisvizzeri
             DKK: dkr
             NOK: nkr
             SEK: skr

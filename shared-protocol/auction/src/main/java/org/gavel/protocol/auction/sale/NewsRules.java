@@ -58,7 +58,9 @@ final class NewsRules {
         } else if (undone != null) {
             Uid guest = idOf(undone.paddle());
             boolean isMaximum = undone.kind() == Undone.Kind.MAXIMUM
-                    || guest.equals(formerLeader) && before.maximumCents() > maximumAfter(guest);
+                    || guest.equals(formerLeader)
+                            && guest.equals(leader)
+                            && before.maximumCents() > after.maximumCents();
             onTakenBack(guest, isMaximum ? NewsKind.MAXIMUM_TAKEN_BACK : NewsKind.BID_TAKEN_BACK);
         }
     }
@@ -73,10 +75,6 @@ final class NewsRules {
         } else if (before.maximumCents() > 0 && after.maximumCents() == 0 && after.phase() != LotPhase.SOLD) {
             tell(leader, NewsKind.MAXIMUM_ENDED);
         }
-    }
-
-    private long maximumAfter(Uid guest) {
-        return guest.equals(leader) ? after.maximumCents() : 0;
     }
 
     private void onPurchases(SaleWord word, CommandResult result, Undone undone) {
