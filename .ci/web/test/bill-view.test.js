@@ -8,7 +8,6 @@ speak("en");
 
 /** Has as much of an element as the bill uses. */
 class FakeElement {
-  style = { setProperty() {} };
   children = [];
   toggleAttribute() {}
   setAttribute() {}

@@ -25,7 +25,6 @@ function openPage(store = new Map(), moved = undefined) {
     replaceChildren(...children) {
       this.append(...children);
     },
-    style: { setProperty() {} },
     setAttribute(name, value) {
       this[name] = value;
     },

@@ -35,10 +35,7 @@ function content(text) {
     if (index % 2 === 0) return part;
     const kept = element("span", "", part);
     kept.setAttribute("translate", "no");
-    if (isAmount(part, text)) {
-      kept.className = "amount";
-      kept.style.setProperty("--characters", String(part.length));
-    }
+    if (isAmount(part, text)) kept.className = `amount up-to-${Math.ceil(part.length / 4) * 4}`;
     return kept;
   });
   return element("span", "parts", ...nodes.filter(Boolean));
