@@ -17,7 +17,7 @@ function openTab(store, statuses, token = "token") {
     keys.push(key);
     return statuses.length ? { status: statuses.shift(), body: {} } : new Promise(() => {});
   };
-  const page = { servers: { choose() {}, request }, session: { guest: { token } } };
+  const page = { servers: { choose() {}, request }, session: { guest: { token }, credentials: { token } } };
   const outbox = new Outbox(store, page, (bid) => answers.push(bid.cents));
   outbox.resume();
   return { outbox, keys, answers, cluster };

@@ -19,6 +19,17 @@ async function checkInAs(first, second) {
   return { name: session.guest.name, guests: names.size };
 }
 
+test("a stored guest is known only while a server accepts the token", () => {
+  const guest = { token: "t", paddle: 506, name: "Anna" };
+  const session = new Session(new Map([["session", { guest }]]), { event: { connected: true } }, () => {});
+  assert.equal(session.guest, undefined);
+  session.confirm(guest);
+  assert.equal(session.guest.name, "Anna");
+  session.noteRefusal();
+  assert.equal(session.guest, undefined);
+  assert.equal(session.credentials.token, "t");
+});
+
 test("after a lost answer, another name is another guest", async () => {
   assert.deepEqual(await checkInAs("Anna", "Ben"), { name: "Ben", guests: 2 });
 });

@@ -183,6 +183,28 @@ class WebGuestsTest {
         assertThat(directory().guestOfToken(first.get(13).token())).isPresent();
     }
 
+    @Test
+    void shouldRevokeAllTokensOfAPaddleButSpareItsShortCodeAndLaterSignIns() {
+        SimulatedCluster hall = new SimulatedCluster(TestSeed.or(1)).lasting();
+        hall.start(3).settle();
+        WebCalls phone = hall.bidder("web").client.web();
+        ShortCode code = ShortCode.from(new NewTokens().get());
+        WebGuest anna = hall.await("the check-in", phone.checkIn("Anna", token(1)), 30_000);
+        WebGuest ben = hall.await("another check-in", phone.checkIn("Ben", token(9)), 30_000);
+        hall.await("the short code", phone.ownShortCode(token(1), code), 30_000);
+        hall.await("the sign-in", phone.signIn(anna.paddle(), code, token(2)), 30_000);
+
+        hall.await("the sign-out", phone.revokeToken(token(2), true), 30_000);
+        hall.await("a later sign-in", phone.signIn(anna.paddle(), code, token(3)), 30_000);
+        hall.await("a repeat", phone.revokeToken(token(2), true), 30_000);
+        hall.losePower(hall.alive(), 10_000);
+        hall.settle();
+
+        assertThat(hall.refusal(phone.checkIn("Anna", token(1)))).contains("revoked");
+        assertThat(hall.await("the directory", phone.currentDirectory(), 30_000).guests())
+                .containsExactlyInAnyOrder(anna.withTokenHashes(List.of(Tokens.hash(token(3)))), ben);
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void shouldKeepATokenRevokedThroughLossAFailoverAndADelayedSignIn(long seed) {
@@ -196,11 +218,11 @@ class WebGuestsTest {
         lossy.net.faults(Faults.NONE.withLoss(10).withDuplicates(5).withReordering(10));
 
         Running manager = lossy.inm();
-        CompletableFuture<Void> known = phone.revokeToken(token(2));
+        CompletableFuture<Void> known = phone.revokeToken(token(2), false);
         lossy.run(seed - 1);
         manager.host.crash();
         lossy.await("the revocation of a known token", known, 60_000);
-        lossy.await("the revocation of a token that is still on its way", phone.revokeToken(token(3)), 60_000);
+        lossy.await("the revocation of a token that is still on its way", phone.revokeToken(token(3), false), 60_000);
         lossy.net.faults(Faults.NONE);
         lossy.losePower(lossy.alive(), 10_000);
         lossy.settle();

@@ -88,14 +88,14 @@ public final class WebService {
     }
 
     /**
-     * Signs out a whole paddle for a clerk, or one token for anybody. An unknown token goes through the log too,
-     * because a deposed manager may lack its check-in.
+     * Signs out any paddle for a clerk, and a token or its paddle for whoever has that token. An unknown token goes
+     * through the log too, because a deposed manager may lack its check-in.
      */
     public void onSignOut(NodeRef client, AuctionMessage.Request request) {
         if (read(request, in -> in.has("paddle"))) {
             onChange(client, request);
         } else if (isFounded(client, request, "phones can sign out")) {
-            propose(client, request, new WebChange.RevokeToken(read(request, WebChange::tokenHash)));
+            propose(client, request, read(request, in -> WebChange.read("revoke-token", in)));
         }
     }
 

@@ -61,10 +61,10 @@ final class Credentials {
     }
 
     /**
-     * Revokes the call's token. An unknown token is revoked too, because this node may lag behind its check-in, but it
-     * counts as a mistake.
+     * Revokes the call's token, or all tokens of its paddle. An unknown token is revoked too, because this node may lag
+     * behind its check-in, but it counts as a mistake.
      */
-    CompletableFuture<Void> revoke(Call call) {
+    CompletableFuture<Void> revoke(Call call, boolean wholePaddle) {
         String token = token(call);
         if (!Tokens.isWellFormed(token)) {
             throw unknownToken(call);
@@ -73,7 +73,7 @@ final class Credentials {
             if (guest.isEmpty()) {
                 mistakes.take(call.address());
             }
-            return cluster.await(call, model.revoke(token));
+            return cluster.await(call, model.revoke(token, wholePaddle));
         });
     }
 

@@ -80,8 +80,8 @@ final class GuestRoutes {
         return header;
     }
 
-    CompletableFuture<Reply> signOut(Call call) {
-        return credentials.revoke(call).thenApply(revoked -> Reply.empty(204));
+    CompletableFuture<Reply> signOut(Call call, boolean wholePaddle) {
+        return credentials.revoke(call, wholePaddle).thenApply(revoked -> Reply.empty(204));
     }
 
     CompletableFuture<Reply> news(Call call) {

@@ -161,9 +161,9 @@ public final class LiveModel implements WebModel {
     }
 
     @Override
-    public CompletableFuture<Void> revoke(String token) {
+    public CompletableFuture<Void> revoke(String token, boolean wholePaddle) {
         return call(() -> client.web()
-                .revokeToken(token)
+                .revokeToken(token, wholePaddle)
                 .thenCompose(revoked -> follower.refreshDirectory())
                 .thenAccept(directory -> {}));
     }

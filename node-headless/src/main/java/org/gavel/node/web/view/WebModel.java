@@ -64,8 +64,8 @@ public interface WebModel {
     /** Makes a token sign a paddle in, and returns its guest, or nothing if the short code is not that paddle's. */
     CompletableFuture<Optional<GuestView>> signIn(int paddle, ShortCode code, String token);
 
-    /** Revokes a token in the cluster. When the future completes, this node refuses it. */
-    CompletableFuture<Void> revoke(String token);
+    /** Revokes a token, or all tokens of its paddle. When the future completes, this node refuses them. */
+    CompletableFuture<Void> revoke(String token, boolean wholePaddle);
 
     /**
      * Returns the short code of a token's paddle, or nothing if the token has been revoked.

@@ -49,8 +49,8 @@ export class BidHistory {
 
   /** @param {Lot} lot */
   render(lot) {
-    const { session, messages, news } = this.#page;
-    const key = `${lot.key} ${session.guest?.paddle}`;
+    const { session, servers, messages, news } = this.#page;
+    const key = `${lot.key} ${session.guest?.paddle} ${servers.event?.erasure}`;
     if (key !== this.#key) {
       this.#key = key;
       this.#history = EMPTY;

@@ -75,9 +75,8 @@ export class BillView {
 
   /** @param {boolean} hasMoved */
   #renderShortCode(hasMoved) {
-    const { session, sales, connection } = this.#page;
-    // While a server can be asked, it has to accept the token first, which may have been revoked at another address.
-    const code = sales.me || connection.isOutOfDate ? session.guest?.shortCode : undefined;
+    const { session } = this.#page;
+    const code = session.shortCode;
     if (hasMoved || performance.now() - this.#codeAskedAtMs > (code ? CODE_REFRESH_MS : CODE_RETRY_MS)) {
       this.#codeAskedAtMs = performance.now();
       session.loadShortCode();

@@ -194,11 +194,11 @@ export class CheckInView {
  */
 function advice(isClosed, taken, refused) {
   if (refused?.isRevoked && !taken) {
-    return t(refused.isErased ? "checkIn.erased" : "checkIn.revoked", { paddle: refused.paddle });
+    return t(refused.isErased ? "checkIn.erased" : "checkIn.revoked");
   }
   if (isClosed) return t("checkIn.closed");
   if (taken) {
     return t("checkIn.nameInUse", { name: taken });
   }
-  return refused ? t("checkIn.otherEvent", { paddle: refused.paddle }) : "";
+  return refused ? t("checkIn.otherEvent") : "";
 }

@@ -17,6 +17,7 @@ export class Connection {
   #heardAtMs = -Infinity;
   #failures = 0;
   #instance = "";
+  #erasure = "";
   /** @type {Welcome | undefined} */
   #welcome;
   /** @type {LeanStream | undefined} The latest stream that a server has accepted. */
@@ -93,10 +94,7 @@ export class Connection {
    */
   async #follow(server, signal) {
     const { servers, session, sales } = this.#page;
-    const instance = servers.event?.instance || this.#instance;
-    // A cluster that is founded again uses the same sale IDs and sequence numbers again.
-    if (instance !== this.#instance) sales.keepOnly();
-    this.#instance = instance;
+    this.#dropObsoleteSales();
     const after = [...sales.byId.values()].map((sale) => `${sale.saleId}:${sale.seq}`).join();
     const stream = new AbortController();
     const abort = () => stream.abort();
@@ -130,6 +128,7 @@ export class Connection {
           if (type === "beat") {
             isConnected = data.connected;
             poorBeats = this.#applyBeat(data) ? 0 : poorBeats + 1;
+            if (this.#dropObsoleteSales()) abort();
           } else if (type === "sales") {
             if (isConnected) sales.keepOnly(data.saleIds, data.awaited);
           } else if (type === "me") {
@@ -153,6 +152,20 @@ export class Connection {
     signal.removeEventListener("abort", abort);
     abort();
     return isRefused;
+  }
+
+  /**
+   * Forgets the sales if their sequence numbers no longer tell what has changed, and returns whether it did. A cluster
+   * that is founded again uses the same numbers again, and an erasure changes the names without a new number.
+   */
+  #dropObsoleteSales() {
+    const { servers, sales } = this.#page;
+    const instance = servers.event?.instance || this.#instance;
+    const erasure = servers.event?.erasure || this.#erasure;
+    if (instance === this.#instance && erasure === this.#erasure) return false;
+    [this.#instance, this.#erasure] = [instance, erasure];
+    sales.keepOnly();
+    return true;
   }
 
   /**

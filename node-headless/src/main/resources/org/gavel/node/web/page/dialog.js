@@ -88,6 +88,11 @@ export class Dialog {
     return !!this.#answer;
   }
 
+  /** Closes the dialog as if the guest had cancelled it. */
+  cancel() {
+    if (this.isOpen) this.#finish(false);
+  }
+
   render() {
     if (!this.#question) return;
     const { field, yes, cost } = { ...this.#question, ...this.#question.field?.check(this.text) };

@@ -23,7 +23,7 @@ export async function startHandover(
     !dialog.isOpen &&
     !router.isBusy &&
     outbox.isEmpty &&
-    !revocations.tokens.length &&
+    revocations.isEmpty &&
     ![...document.querySelectorAll("input")].some((input) => input.form && input.offsetParent && input.value);
   const link = () => {
     const { token, joinCode } = session.credentials;

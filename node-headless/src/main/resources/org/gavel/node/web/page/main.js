@@ -64,6 +64,7 @@ function renderIn(delayMs) {
 /** @param {boolean} hasLeft */
 function changeGuest(hasLeft) {
   if (hasLeft) {
+    page.dialog.cancel();
     screen.clear();
     page.news.forget();
   }

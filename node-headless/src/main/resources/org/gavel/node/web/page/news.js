@@ -38,9 +38,15 @@ export class News {
   constructor(store, page, moved) {
     this.#store = store;
     this.#page = page;
-    this.#marks = new Set(moved?.split("."));
+    this.#marks = new Set();
     this.reload();
-    if (moved) this.#save();
+    if (moved) this.addMarks(moved);
+  }
+
+  /** @param {string} moved the marks that the page has brought from another address */
+  addMarks(moved) {
+    for (const mark of moved.split(".")) this.#marks.add(mark);
+    this.#save();
   }
 
   /** Takes in what another tab has read. */

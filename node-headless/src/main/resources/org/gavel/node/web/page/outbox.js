@@ -15,7 +15,7 @@ export const isStale = (bid) => !!bid.isDismissed || Math.abs(Date.now() - bid.w
  */
 export class Outbox {
   /** @type {PendingBid[]} */
-  bids = [];
+  #bids = [];
   /** The running deliveries. A bid that the guest sends again gets a new one. */
   #sending = new Set();
   #store;
@@ -31,6 +31,11 @@ export class Outbox {
     this.#store = store;
     this.#page = page;
     this.#onAnswer = onAnswer;
+  }
+
+  /** The bids to show, which are nobody's business until a node has accepted their token. */
+  get bids() {
+    return this.#page.session.guest ? this.#bids : [];
   }
 
   /** Dismissed bids count too, because their outcome is still to be reported. */
@@ -89,13 +94,13 @@ export class Outbox {
   /** Sends the stored bids. Another tab may send them too, which the key makes harmless. */
   resume() {
     const stored = this.#stored();
-    this.bids = stored.filter((bid) => !bid.isDismissed);
+    this.#bids = stored.filter((bid) => !bid.isDismissed);
     for (const bid of stored) this.#deliver(bid);
   }
 
   /** @returns {PendingBid[]} */
   #stored() {
-    const token = this.#page.session.guest?.token;
+    const { token } = this.#page.session.credentials;
     return (this.#store.get("bids") ?? []).filter((/** @type {PendingBid} */ bid) => bid.token === token);
   }
 

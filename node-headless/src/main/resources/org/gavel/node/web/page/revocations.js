@@ -1,5 +1,8 @@
 import { backOffMs, isUnanswered, sleep } from "./http.js";
 
+/** The route for each stored list of tokens. One revokes a token's whole paddle, and the other only the token. */
+const ROUTES = { signOuts: "/me/tokens", revocations: "/me/token" };
+
 /** Stores the tokens that this phone has given up, and asks for their revocation until the cluster confirms it. */
 export class Revocations {
   #hasFailed = false;
@@ -17,28 +20,28 @@ export class Revocations {
     this.#servers = servers;
   }
 
-  /** @returns {string[]} */
-  get tokens() {
-    return this.#store.get("revocations") ?? [];
+  get isEmpty() {
+    return Object.keys(ROUTES).every((list) => !this.#tokens(list).length);
   }
 
   /** Whether a token is still valid after an attempt to revoke it. */
   get isUnconfirmed() {
-    return this.#hasFailed && this.tokens.length > 0;
+    return this.#hasFailed && !this.isEmpty;
   }
 
   /**
    * Returns after one attempt, whether or not it has succeeded.
-   * @param {string[]} tokens
+   * @param {{paddles?: string[], tokens: string[]}} revoked tokens whose paddles are signed out, and single tokens
    */
-  async add(tokens) {
-    this.#store.set("revocations", [...new Set([...this.tokens, ...tokens])]);
+  async add({ paddles = [], tokens }) {
+    this.#store.set("signOuts", [...new Set([...this.#tokens("signOuts"), ...paddles])]);
+    this.#store.set("revocations", [...new Set([...this.#tokens("revocations"), ...tokens])]);
     await this.resume();
   }
 
   /** Sends the stored tokens. Another tab may send them too, which is harmless. */
   resume() {
-    if (!this.#firstAttempt && this.tokens.length) {
+    if (!this.#firstAttempt && !this.isEmpty) {
       this.#firstAttempt = this.#attempt();
       this.#firstAttempt.then(() => this.#repeat());
     }
@@ -46,7 +49,7 @@ export class Revocations {
   }
 
   async #repeat() {
-    for (let pauses = 0; this.tokens.length; pauses++) {
+    for (let pauses = 0; !this.isEmpty; pauses++) {
       await sleep(backOffMs(pauses));
       await this.#attempt();
     }
@@ -55,15 +58,25 @@ export class Revocations {
   }
 
   async #attempt() {
-    for (const token of this.tokens) {
-      const { status } = await this.#servers.request("/me/token", { token, method: "DELETE" });
-      // A server of an earlier version lacks the route.
-      this.#hasFailed = isUnanswered(status) || status === 404;
-      if (this.#hasFailed) return;
-      this.#store.set(
-        "revocations",
-        this.tokens.filter((other) => other !== token),
-      );
+    for (const [list, route] of Object.entries(ROUTES)) {
+      for (const token of this.#tokens(list)) {
+        const { status } = await this.#servers.request(route, { token, method: "DELETE" });
+        // A server of an earlier version lacks the route.
+        this.#hasFailed = isUnanswered(status) || status === 404;
+        if (this.#hasFailed) return;
+        this.#store.set(
+          list,
+          this.#tokens(list).filter((other) => other !== token),
+        );
+      }
     }
+  }
+
+  /**
+   * @param {string} list
+   * @returns {string[]}
+   */
+  #tokens(list) {
+    return this.#store.get(list) ?? [];
   }
 }

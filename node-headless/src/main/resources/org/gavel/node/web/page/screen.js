@@ -39,9 +39,10 @@ export class Screen {
     const { router, session, touch, connection } = this.#page;
     const { checkIn, list, lot, bill } = this.#views;
     const { route } = router;
-    const mustCheckIn = !session.guest && (route.view || !checkIn.isPostponed || session.needsJoinCode);
+    const mustCheckIn =
+      !session.guest && (route.view || !checkIn.isPostponed || session.needsJoinCode || session.isUnconfirmed);
     const view = mustCheckIn || router.isPassing ? checkIn : route.view === "bill" ? bill : route.lot ? lot : list;
-    const isWaiting = router.isPassing || (mustCheckIn && router.isBusy);
+    const isWaiting = router.isPassing || session.isUnconfirmed || (mustCheckIn && router.isBusy);
     const place = isWaiting ? "" : view.element.id + (view === lot ? formatLink(route) : "");
     const hasMoved = place !== this.#place;
     if (hasMoved) {

@@ -81,23 +81,10 @@ export class Servers extends EventTarget {
   }
 
   /** Returns the listed servers that answer and reach the cluster, in the list's order. */
-  survey(timeoutMs = PROBE_TIMEOUT_MS) {
-    return this.#listedWith((event) => event.connected, timeoutMs);
-  }
-
-  /** Returns the listed servers that answer, even if they are cut off from the cluster. */
-  answering() {
-    return this.#listedWith(() => true, PROBE_TIMEOUT_MS);
-  }
-
-  /**
-   * @param {(event: EventInfo) => boolean} isWanted
-   * @param {number} timeoutMs
-   */
-  async #listedWith(isWanted, timeoutMs) {
+  async survey(timeoutMs = PROBE_TIMEOUT_MS) {
     const { listed } = this;
     const events = await Promise.all(listed.map((server) => this.probe(server, timeoutMs)));
-    return listed.filter((_, index) => events[index] && isWanted(events[index]));
+    return listed.filter((_, index) => events[index]?.connected);
   }
 
   /**

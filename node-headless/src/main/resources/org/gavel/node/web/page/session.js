@@ -5,6 +5,8 @@ const CHECK_IN_ATTEMPTS = 5;
 /** A server can lag behind a check-in, so a single refusal does not prove that a token is invalid. */
 const REFUSALS_MAX = 4;
 const REFUSAL_PAUSE_MS = 500;
+/** A phone that is passed around a table changes its paddle about this often. */
+const FORMER_TOKENS_MAX = 12;
 const NOBODY = {
   guest: undefined,
   refused: undefined,
@@ -17,6 +19,10 @@ const NOBODY = {
 export class Session {
   /** @type {SavedSession} */
   #saved;
+  /** The token that a node has accepted since this page was loaded. */
+  #accepted = "";
+  /** It outlasts a sign-out at another address, so it is never stored. */
+  #shortCode = "";
   #refusals = 0;
   #store;
   #servers;
@@ -36,27 +42,38 @@ export class Session {
     this.#onChange = onChange;
   }
 
+  /** The guest, once a node has accepted the stored token. The guest may have signed out at another address. */
   get guest() {
-    return this.#saved.guest;
+    const { guest } = this.#saved;
+    return guest?.token === this.#accepted ? guest : undefined;
+  }
+
+  /** Whether a token is stored that no node has accepted yet. */
+  get isUnconfirmed() {
+    return !!this.#saved.guest && !this.guest;
+  }
+
+  get shortCode() {
+    return this.guest ? this.#shortCode : "";
   }
 
   /** @returns {Credentials} */
   get credentials() {
-    return { token: this.guest?.token, joinCode: this.#saved.joinCode };
+    return { token: this.#saved.guest?.token, joinCode: this.#saved.joinCode };
   }
 
   get needsJoinCode() {
-    return !!this.#servers.event?.secured && !this.guest && !this.#saved.joinCode;
+    return !!this.#servers.event?.secured && !this.#saved.guest && !this.#saved.joinCode;
   }
 
   /** @returns {Link} what takes the guest to another address */
   get link() {
-    const { guest } = this;
+    const { guest } = this.#saved;
     return guest ? { token: guest.token, since: String(guest.sinceMs ?? 0) } : {};
   }
 
   /**
-   * The paddle whose token has stopped working. If it is of this event, it still has its bids and its bill.
+   * Why the stored token has stopped working. If its paddle is of this event, it still has its bids and its bill.
    * @returns {Refused | undefined}
    */
   get refused() {
@@ -64,7 +81,7 @@ export class Session {
     if (!refused) return undefined;
     const { instance, erasure } = this.#servers.event ?? {};
     const isRevoked = !instance || !refused.instance || instance === refused.instance;
-    return { paddle: refused.paddle, isRevoked, isErased: isRevoked && !!erasure && erasure !== refused.erasure };
+    return { isRevoked, isErased: isRevoked && !!erasure && erasure !== refused.erasure };
   }
 
   /** The contact details of a check-in that has not succeeded yet. */
@@ -81,9 +98,11 @@ export class Session {
     const before = JSON.stringify(this.credentials);
     const { guest, signedOutAtMs } = this.#saved;
     this.#saved = this.#store.get("session") ?? {};
-    const hasLeft = signedOutAtMs !== this.#saved.signedOutAtMs || (!!guest && guest.paddle !== this.guest?.paddle);
+    const hasLeft =
+      signedOutAtMs !== this.#saved.signedOutAtMs || (!!guest && guest.paddle !== this.#saved.guest?.paddle);
     if (!hasLeft && JSON.stringify(this.credentials) === before) return;
     if (hasLeft) this.failedSearch = undefined;
+    this.#shortCode = "";
     this.#refusals = 0;
     this.#onChange(hasLeft);
   }
@@ -93,17 +112,28 @@ export class Session {
     this.#save({ joinCode: cleanCode(code) });
   }
 
-  /** @param {Guest} guest */
+  /** @param {Guest} guest somebody whose token a node has just accepted */
   setGuest(guest) {
+    const before = this.#saved.guest;
+    if (before && before.paddle !== guest.paddle) this.setAside(before.token);
     this.failedSearch = undefined;
+    this.#accepted = guest.token;
     this.#save({ ...NOBODY, guest: { sinceMs: Date.now(), ...guest } });
+  }
+
+  /**
+   * Keeps the token of another paddle until the sign-out, because another address may still have it.
+   * @param {string} token
+   */
+  setAside(token) {
+    this.#save({ formerTokens: [...(this.#saved.formerTokens ?? []), token].slice(-FORMER_TOKENS_MAX) });
   }
 
   /** Forgets the guest, and returns the tokens to revoke. A check-in may have succeeded without an answer. */
   signOut() {
-    const tokens = [this.guest?.token, this.#saved.proposedToken];
-    this.#save({ ...NOBODY, signedOutAtMs: Date.now() });
-    return tokens.flatMap((token) => token ?? []);
+    const { guest, proposedToken, formerTokens = [] } = this.#saved;
+    this.#save({ ...NOBODY, formerTokens: undefined, signedOutAtMs: Date.now() });
+    return { paddles: guest ? [guest.token] : [], tokens: formerTokens.concat(proposedToken ?? []) };
   }
 
   /**
@@ -114,27 +144,39 @@ export class Session {
     return sinceMs < (this.#saved.signedOutAtMs ?? 0);
   }
 
-  /** @param {Me} me */
+  /**
+   * Notes that a server has accepted the stored token.
+   * @param {Pick<Me, "name" | "paddle">} me
+   */
   confirm({ name, paddle }) {
     this.#refusals = 0;
-    const { guest } = this;
-    const instance = this.#servers.event?.instance || guest?.instance;
+    const { guest } = this.#saved;
+    if (!guest) return;
+    this.#accepted = guest.token;
+    const instance = this.#servers.event?.instance || guest.instance;
     // An erasure renames the guest just before it ends the stream, so only the first confirmation notes it.
-    const erasure = guest?.erasure ?? this.#servers.event?.erasure;
-    if (guest && (guest.name !== name || guest.instance !== instance || guest.erasure !== erasure))
+    const erasure = guest.erasure ?? this.#servers.event?.erasure;
+    if (guest.name !== name || guest.instance !== instance || guest.erasure !== erasure)
       this.#save({ guest: { ...guest, name, paddle, instance, erasure } });
+  }
+
+  /** Returns the stored guest if a server accepts the token. It waits until a server answers. */
+  async confirmedGuest() {
+    const { token } = this.credentials;
+    const found = token && (await this.lookUp(token));
+    if (!found || token !== this.credentials.token) return undefined;
+    this.confirm(found);
+    return this.guest;
   }
 
   /** Notes that a server has refused the credentials. */
   noteRefusal() {
-    if (!this.guest) {
+    const { guest } = this.#saved;
+    this.#accepted = "";
+    if (!guest) {
       this.setJoinCode("");
     } else if (this.#servers.event?.connected && ++this.#refusals >= REFUSALS_MAX) {
-      const { paddle, instance, erasure } = this.guest;
-      this.#save({ guest: undefined, refused: { paddle, instance, erasure } });
-    } else {
-      // The short code outlasts a token that its guest has revoked at another address.
-      this.#save({ guest: { ...this.guest, shortCode: undefined } });
+      this.#save({ guest: undefined, refused: { instance: guest.instance, erasure: guest.erasure } });
     }
   }
 
@@ -153,7 +195,7 @@ export class Session {
     if (answer.status === 401) this.setJoinCode("");
     else if (!isUnanswered(answer.status)) this.#save({ joinCode });
     // Another tab may have signed in with a card meanwhile, and that paddle stays.
-    if (answer.body.token && !this.guest) this.setGuest(answer.body);
+    if (answer.body.token && !this.#saved.guest) this.setGuest(answer.body);
     return answer;
   }
 
@@ -164,21 +206,6 @@ export class Session {
    */
   redeem(paddle, typedCode) {
     return this.#insist("/sign-ins", { body: { paddle, shortCode: cleanCode(typedCode), token: randomId() } });
-  }
-
-  /**
-   * Returns a card's guest with a token of this phone's own, so that signing out leaves the card and other phones as
-   * they are. If the cluster does not provide one, the card's token has to do.
-   * @param {Guest} card
-   * @returns {Promise<Guest>}
-   */
-  async exchange(card) {
-    const { guest } = this;
-    if (guest?.paddle === card.paddle && (await this.#servers.request("/me", { token: guest.token })).status === 200)
-      return guest;
-    const { shortCode } = (await this.#servers.request("/me/short-code", { token: card.token })).body;
-    const own = shortCode && (await this.redeem(card.paddle, shortCode)).body;
-    return own?.token ? { ...own, shortCode } : card;
   }
 
   /**
@@ -195,13 +222,11 @@ export class Session {
     }
   }
 
-  /** Stores the paddle's present short code, so that the phone can show it while no server answers. */
+  /** Keeps the paddle's present short code, so that the phone can show it while no server answers. */
   async loadShortCode() {
     const { token } = this.credentials;
     const { body } = await this.#servers.request("/me/short-code", { token });
-    const { guest } = this;
-    if (body.shortCode && guest && guest.token === token)
-      this.#save({ guest: { ...guest, shortCode: body.shortCode } });
+    if (body.shortCode && token === this.credentials.token) this.#shortCode = body.shortCode;
   }
 
   /**

@@ -1,7 +1,6 @@
 // Signs a guest in who already has a paddle.
 import { t } from "./locale.js";
 import { formatLink } from "./router.js";
-import { continueSignOut } from "./sign-out.js";
 
 /**
  * Signs in with the secrets of a link, such as that of a paddle card.
@@ -12,37 +11,35 @@ export async function signIn(page, link) {
   const { session, messages, revocations } = page;
   const { join, token } = link;
   if (join) session.setJoinCode(join);
-  if (link.signOut) return continueSignOut(page, link);
   if (link.home) return continueSearch(page, link);
   if (link.missing) session.failedSearch = { name: link.name ?? "" };
-  if (!token || token === session.guest?.token) return;
+  if (!token || token === session.credentials.token) return;
   const isCard = !link.since && !link.moved;
   const sinceMs = isCard ? Date.now() : Number(link.since) || 0;
   if (!isCard && session.hasSignedOutSince(sinceMs)) {
     if (!link.moved) session.failedSearch = { name: link.name ?? "" };
-    return revocations.add([token]);
+    return revocations.add({ tokens: [token] });
   }
   const guest = await session.lookUp(token);
-  if (!guest) {
-    messages.add({ tone: "bad", title: t("signIn.invalidCard"), text: t("page.askDesk") });
-    return;
-  }
-  await adopt(page, { ...guest, sinceMs }, { moved: !!link.moved, isCard });
+  if (guest) await adopt(page, { ...guest, sinceMs }, !!link.moved);
+  else if (isCard) messages.add({ tone: "bad", title: t("signIn.invalidCard"), text: t("signIn.invalidCardText") });
+  // The marks that the page has brought along were removed with the guest whom this address had stored.
+  if (guest && link.read) page.news.addMarks(link.read);
 }
 
 /**
- * Makes the phone this guest's, and asks first if it has another paddle.
+ * Makes the phone this guest's, and asks first if it has another paddle that still works.
  * @param {Page} page
  * @param {Guest} guest
- * @param {object} source
- * @param {boolean} [source.moved] whether the link claims that this phone has just used the token at another address
- * @param {boolean} [source.isCard] whether others may have the token too
+ * @param {boolean} moved whether the link claims that this phone has just used the token at another address
  */
-export async function adopt({ session, dialog, messages }, guest, { moved = false, isCard = false } = {}) {
-  const before = session.guest;
+export async function adopt({ session, dialog, messages }, guest, moved = false) {
+  const before = await session.confirmedGuest();
   const declined = before && before.paddle !== guest.paddle && !(await dialog.ask(question(before, guest, moved)));
-  if (!declined) session.setGuest(isCard ? await session.exchange(guest) : guest);
-  messages.add({ tone: "good", title: t("signIn.done", { paddle: who(declined ? before : guest) }) });
+  const kept = declined && session.guest;
+  if (!kept) session.setGuest(guest);
+  else if (moved) session.setAside(guest.token);
+  messages.add({ tone: "good", title: t("signIn.done", { paddle: who(kept || guest) }) });
 }
 
 /** @param {Guest} guest */
@@ -95,10 +92,10 @@ async function continueSearch({ servers, session, router }, { home = "", via = "
   await servers.choose();
   router.isPassing = servers.listed.includes(home);
   if (!router.isPassing) return;
-  const guest = session.guest && (await session.lookUp(session.guest.token));
+  const guest = await session.confirmedGuest();
   const [next, ...rest] = via.split(",").filter((server) => servers.listed.includes(server));
   const link = { ...router.route, join, lang };
-  if (guest && session.guest) visit(home, { ...link, ...session.link, name });
+  if (guest) visit(home, { ...link, ...session.link, name });
   else if (next) visit(next, { ...link, home, via: rest.join(), name });
   else visit(home, { ...link, missing: "1", name });
 }

@@ -23,7 +23,6 @@
  * @property {boolean} secured
  * @property {boolean} connected
  * @property {string[]} servers
- * @property {string[]} [earlierServers]
  */
 
 /**
@@ -167,21 +166,21 @@
  * @property {number} [sinceMs] when this phone got the token
  * @property {string} [instance] the event that last accepted the token
  * @property {string} [erasure] the latest erasure of names when the token was first accepted
- * @property {string} [shortCode]
  */
 
 /**
  * @typedef {object} SavedSession
  * @property {Guest} [guest]
- * @property {Pick<Guest, "paddle" | "instance" | "erasure">} [refused]
+ * @property {Pick<Guest, "instance" | "erasure">} [refused]
  * @property {string} [joinCode]
  * @property {string} [proposedToken]
  * @property {string} [proposedName] the name that was sent with the proposed token
  * @property {string} [proposedContact]
+ * @property {string[]} [formerTokens] the tokens of other paddles that this phone has used
  * @property {number} [signedOutAtMs]
  */
 
-/** @typedef {{paddle: number, isRevoked: boolean, isErased: boolean}} Refused */
+/** @typedef {{isRevoked: boolean, isErased: boolean}} Refused */
 
 /**
  * A search for the guest's paddle that has found nothing at the living servers.
@@ -234,12 +233,10 @@
  * @property {string} [read] the marks of the news that the guest has read at another address
  * @property {string} [since] when this phone got the token; a card's link has none
  * @property {string} [moved] set when the token is the one that this phone has just used at another address
- * @property {string} [home] the server to which a search for the guest's paddle or a sign-out returns
- * @property {string} [via] the servers that either has yet to visit, separated by commas
+ * @property {string} [home] the server to which a search for the guest's paddle returns
+ * @property {string} [via] the servers that the search has yet to visit, separated by commas
  * @property {string} [name] the name in use that started the search
  * @property {string} [missing] set when the search has found no paddle
- * @property {string} [signOut] set when the phone is signing out at each address
- * @property {string} [revoke] the tokens that the sign-out has yet to revoke, separated by commas
  */
 
 /**

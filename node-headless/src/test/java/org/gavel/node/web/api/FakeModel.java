@@ -187,7 +187,7 @@ final class FakeModel implements WebModel {
     }
 
     @Override
-    public CompletableFuture<Void> revoke(String token) {
+    public CompletableFuture<Void> revoke(String token, boolean wholePaddle) {
         return answer(null);
     }
 

@@ -172,7 +172,7 @@ class OpenApiTest {
         server.guest.get(API + "/me/short-code").ok();
         server.guest.get(API + "/sales/" + SALE + "/lots/1/history").ok();
         server.stranger.post(SIGN_INS, SIGN_IN).ok();
-        assertThat(signOut(server.guest)).isEqualTo(204);
+        assertSignOuts(server.guest, 204);
     }
 
     private void sendMistakes() throws Exception {
@@ -255,10 +255,14 @@ class OpenApiTest {
             assertThat(phone.post(path, NAME).status()).as(path).isEqualTo(status);
         }
         assertThat(phone.bid(SALE, "1", "amountCents", 1).status()).isEqualTo(status);
-        assertThat(signOut(phone)).isEqualTo(status);
+        assertSignOuts(phone, status);
     }
 
-    private static int signOut(Phone phone) throws Exception {
-        return phone.send("DELETE", API + "/me/token", new byte[0]).status();
+    private static void assertSignOuts(Phone phone, int status) throws Exception {
+        for (String path : List.of(API + "/me/token", API + "/me/tokens")) {
+            assertThat(phone.send("DELETE", path, new byte[0]).status())
+                    .as(path)
+                    .isEqualTo(status);
+        }
     }
 }

@@ -227,7 +227,7 @@ class BiddingInBrowserTest extends SharedSale {
         page.awaitText("To pay so far €550.00");
         await(venue.cluster.clerk().signOut(paddle));
 
-        page.awaitText("This phone was signed out of paddle " + paddle);
+        page.awaitText("This phone was signed out.");
         assertThat(page.text()).contains("ask at the desk").doesNotContain("€550", "Your name");
         page.reload();
         page.tap("I am a different guest");
@@ -237,7 +237,8 @@ class BiddingInBrowserTest extends SharedSale {
                 "localStorage['gavel.session'] = JSON.stringify({ guest: arguments[0] })",
                 Map.of("token", "t".repeat(43), "paddle", 47, "name", "Mona", "instance", "last year's"));
         page.reload();
-        page.awaitText("Paddle 47 was for another event. Please check in again.");
+        page.awaitText("This phone’s paddle was for another event. Please check in again.");
+        assertThat(page.text()).doesNotContain("47", "Mona");
         page.find("textbox", "Your name");
     }
 

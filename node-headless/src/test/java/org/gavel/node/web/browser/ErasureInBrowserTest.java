@@ -21,14 +21,13 @@ class ErasureInBrowserTest {
             venue.expectStatus(401, "/");
             page.open(new WebLinks(venue.east.url(), JoinCode.of(key)).lot("evening-1", "1"));
             page.checkIn("Annabel");
-            int paddle = page.paddle();
             page.tap("link", "Paddle *");
             page.awaitText("With this code");
 
             await(venue.cluster.clerk().eraseNames());
 
             page.awaitText(
-                    "The organiser has erased the guests’ names, which signed this phone out of paddle " + paddle);
+                    "The organiser has erased the guests’ names, which signed this phone out.");
             assertThat(page.announced()).doesNotContain("Wi-Fi");
             assertThat((String) page.script("return JSON.stringify(localStorage) + document.body.textContent"))
                     .doesNotContain("Annabel");
@@ -41,7 +40,7 @@ class ErasureInBrowserTest {
             page.awaitText("With this code");
             await(venue.cluster.clerk().signOut(later));
 
-            page.awaitText("This phone was signed out of paddle " + later);
+            page.awaitText("This phone was signed out.");
             assertThat(page.announced()).doesNotContain("Wi-Fi");
             venue.assertCleanConsole();
         }

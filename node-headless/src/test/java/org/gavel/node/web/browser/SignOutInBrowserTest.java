@@ -82,12 +82,12 @@ class SignOutInBrowserTest extends SharedSale {
         awaitRevoked(token);
         assertNextPersonFindsNoPaddle();
         page.open(venue.east.url());
-        page.find("textbox", "Your name");
+        page.awaitText("This phone was signed out.");
         assertNoTraceOf("Annabel", token, code);
     }
 
     @Test
-    void shouldClearTheFormsOfEveryTabAndKeepTheCardValid() throws Exception {
+    void shouldClearTheFormsOfEveryTabAndKeepOnlyTheCardsShortCodeValid() throws Exception {
         venue.west.die();
         SignIn card = await(venue.cluster.clerk().addTokens(List.of(31))).get(0);
         page.open(venue.east.url());
@@ -106,10 +106,16 @@ class SignOutInBrowserTest extends SharedSale {
         page.find("textbox", "Your name");
         assertNoTraceOf("bracelet", code);
         awaitRevoked(token);
-        assertThat(statusOf(card.token())).isEqualTo(200);
+        assertThat(statusOf(card.token())).isEqualTo(401);
         venue.browser.driver().switchTo().window(firstTab);
         page.find("textbox", "Your name");
         assertNoTraceOf("Bernadette", "necklace");
+
+        page.follow(new WebLinks(venue.east.url(), "").signIn(card.token()));
+        page.awaitText("sign in with the short code on the card");
+        page.tap("I already have a paddle");
+        page.signIn(31, card.shortCode());
+        page.find("link", "Paddle 31");
     }
 
     @Test
@@ -151,14 +157,39 @@ class SignOutInBrowserTest extends SharedSale {
     }
 
     @Test
-    void shouldAskBeforeASignOutThatAStrangersLinkAsksFor() throws Exception {
+    void shouldCloseTheBidDialogOfASecondTab() throws Exception {
+        venue.west.die();
         arriveAtLot("Edith");
+        page.tap("Other amount");
+        page.type("textbox", "Your bid*", "77");
+        String firstTab = venue.browser.driver().getWindowHandle();
+        page.open(venue.east.url());
+        openBill();
+        venue.expectStatus(401, "/");
 
-        page.open(venue.east.url() + "/#signOut=1&home=" + venue.east.url());
-        page.find("dialog", "Sign out?");
-        page.tap("Cancel");
+        signOut();
 
-        assertThat(openBill()).isNotEmpty();
-        assertThat(statusOf(token())).isEqualTo(200);
+        page.awaitText("You are signed out");
+        venue.browser.driver().switchTo().window(firstTab);
+        page.find("textbox", "Your name");
+        assertThat(page.has("dialog", "*")).isFalse();
+    }
+
+    @Test
+    void shouldRevokeTheTokenOfAPaddleThatThePhoneHasSwitchedFrom() throws Exception {
+        venue.west.die();
+        arriveAtLot("Frieda");
+        String earlierToken = token();
+        SignIn card = await(venue.cluster.clerk().addTokens(List.of(32))).get(0);
+        page.follow(new WebLinks(venue.east.url(), "").signIn(card.token()));
+        page.tap("Switch paddle");
+        page.find("link", "Paddle 32");
+        openBill();
+        venue.expectStatus(401, "/");
+
+        signOut();
+
+        page.awaitText("You are signed out");
+        assertThat(statusOf(earlierToken)).isEqualTo(401);
     }
 }

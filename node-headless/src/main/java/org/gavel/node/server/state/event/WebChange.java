@@ -129,11 +129,17 @@ public sealed interface WebChange {
         }
     }
 
-    /** Revokes the token of a phone that has signed out, whether or not it signs anybody in yet. */
-    record RevokeToken(String tokenHash) implements WebChange {
+    /**
+     * Revokes the token of a phone that has signed out, whether or not it signs anybody in yet.
+     *
+     * @param wholePaddle true to revoke the other tokens of its paddle too. A repeat finds no paddle, so it spares the
+     *     tokens of later sign-ins.
+     */
+    record RevokeToken(String tokenHash, boolean wholePaddle) implements WebChange {
         @Override
         public JsonObject toJson() {
-            return Json.object("kind", "revoke-token", "tokenHash", tokenHash);
+            return Json.object(
+                    "kind", "revoke-token", "tokenHash", tokenHash, "wholePaddle", wholePaddle ? true : null);
         }
 
         @Override
@@ -205,7 +211,7 @@ public sealed interface WebChange {
                         one -> new PaddleToken(WebGuest.paddleIn(one), tokenHash(one))));
             case "block" -> new Block(WebGuest.paddleIn(in), in.flagOr("blocked", true));
             case "sign-out" -> new SignOut(WebGuest.paddleIn(in));
-            case "revoke-token" -> new RevokeToken(tokenHash(in));
+            case "revoke-token" -> new RevokeToken(tokenHash(in), in.flagOr("wholePaddle", false));
             case "web-address" -> new Announce(WebAddress.fromJson(in), WebNodeKeys.keyIn(in));
             case "no-web-address" -> new Withdraw(in.uid("node"));
             case "pictures" ->

@@ -110,7 +110,11 @@ public final class WebState {
             secrets.revoke(signOut.paddle());
             return guests.signOut(signOut.paddle(), paddles);
         } else if (change instanceof WebChange.RevokeToken revocation) {
-            revoke(revocation.tokenHash());
+            guestOfToken(revocation.tokenHash())
+                    .filter(guest -> revocation.wholePaddle())
+                    .map(WebGuest::tokenHashes)
+                    .orElse(List.of(revocation.tokenHash()))
+                    .forEach(this::revoke);
             return Optional.empty();
         } else if (change instanceof WebChange.Pictures set) {
             return pictures.set(set.pictures());

@@ -103,10 +103,12 @@ public final class WebCalls {
     }
 
     /**
-     * Revokes one token permanently. The paddle's other tokens and its short code stay, and a repeat changes nothing.
+     * Revokes a token permanently. The paddle's short code stays, and a repeat changes nothing.
+     *
+     * @param wholePaddle true to revoke the paddle's other tokens too
      */
-    public CompletableFuture<Void> revokeToken(String token) {
-        return callWithToken(RequestKind.SIGN_OUT, token, new JsonObject(), in -> null);
+    public CompletableFuture<Void> revokeToken(String token, boolean wholePaddle) {
+        return callWithToken(RequestKind.SIGN_OUT, token, Json.object("wholePaddle", wholePaddle), in -> null);
     }
 
     private <T> CompletableFuture<T> callWithToken(
