@@ -130,6 +130,7 @@ class EraseNamesTest {
             Ledger after = await(reader.client.ledger());
             assertThat(figures(after)).isEqualTo(figures(before));
             assertThat(after.guests(13)).hasSize(2);
+            assertThat(after.sales().toString()).doesNotContain("GUest");
             assertThat((after.sales() + " " + after.entries()).toLowerCase(Locale.ROOT))
                     .doesNotContain(NAMES);
         }

@@ -230,7 +230,7 @@ public final class Difference {
      */
     private void inferRequests(RingState copy, String missingId) {
         if (!copy.erasure().isEmpty() && !copy.erasure().equals(event.ring().erasure())) {
-            inferred.put(copy.erasure(), new ClusterCommand.Erase(copy.erasure(), copy.erasure()));
+            inferred.put(copy.erasure(), new ClusterCommand.Erase(copy.erasure(), copy.erasure(), false));
         }
         checkedIn(copy)
                 .filter(guest -> isBlocked(copy, guest) && !isBlocked(event.ring(), guest))

@@ -51,20 +51,25 @@ public sealed interface ClusterCommand extends RingCommand {
      * Replaces the names of all guests and bidders with pseudonyms.
      *
      * @param erasure a random ID by which nodes confirm this erasure, and clients notice it
+     * @param variesCase true for an entry before log format 22, whose pseudonyms may differ only in letter case
      */
-    record Erase(String requestId, String erasure) implements ClusterCommand, RequestedCommand {
-        /** Reads the field that a client's request and the log entry share. */
+    record Erase(String requestId, String erasure, boolean variesCase) implements ClusterCommand, RequestedCommand {
+        /** Reads a client's request. */
         public static Erase read(JsonFields in, String requestId) throws MalformedException {
+            return new Erase(requestId, erasureIn(in), false);
+        }
+
+        private static String erasureIn(JsonFields in) throws MalformedException {
             String erasure = in.text("erasure", REQUEST_ID_CHARS_MAX);
             if (erasure.isEmpty()) {
                 throw new MalformedException("the erasure has no ID");
             }
-            return new Erase(requestId, erasure);
+            return erasure;
         }
 
         @Override
         public void addTo(JsonObject json) {
-            Json.add(json, "requestId", requestId, "erasure", erasure);
+            Json.add(json, "requestId", requestId, "erasure", erasure, "variesCase", variesCase ? null : false);
         }
 
         @Override
@@ -95,7 +100,9 @@ public sealed interface ClusterCommand extends RingCommand {
                         in.text("requestId", REQUEST_ID_CHARS_MAX),
                         in.text("reason", TEXT_CHARS_MAX),
                         in.has("code") ? in.word("code", RefusalCode.class) : RefusalCode.OTHER);
-            case "erase" -> Erase.read(in, in.text("requestId", REQUEST_ID_CHARS_MAX));
+            case "erase" ->
+                new Erase(
+                        in.text("requestId", REQUEST_ID_CHARS_MAX), Erase.erasureIn(in), in.flagOr("variesCase", true));
             case Dissolution.TYPE -> new Dissolve(Dissolution.read(in).reason());
             default -> null;
         };

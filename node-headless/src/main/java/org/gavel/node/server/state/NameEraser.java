@@ -27,9 +27,11 @@ final class NameEraser {
             "winnerName", List.of("winner"),
             "sellerName", List.of("seller"));
 
-    private final Pseudonyms pseudonyms = new Pseudonyms();
+    private final Pseudonyms pseudonyms;
 
-    private NameEraser() {}
+    private NameEraser(Pseudonyms pseudonyms) {
+        this.pseudonyms = pseudonyms;
+    }
 
     /** Returns why names cannot be erased yet. An auction's own log holds names until its nodes are freed. */
     static Optional<String> refusal(List<DirectoryEntry> auctions) {
@@ -43,8 +45,8 @@ final class NameEraser {
     }
 
     /** Changes the snapshot in place, and returns it. */
-    static JsonObject erase(JsonObject snapshot) throws MalformedException {
-        NameEraser eraser = new NameEraser();
+    static JsonObject erase(JsonObject snapshot, boolean variesCase) throws MalformedException {
+        NameEraser eraser = new NameEraser(new Pseudonyms(variesCase));
         for (JsonElement element : snapshot.getAsJsonArray("auctions")) {
             JsonObject auction = element.getAsJsonObject();
             eraser.visit(auction);

@@ -249,7 +249,7 @@ public final class RingState implements RingMachine {
         Optional<String> refusal = NameEraser.refusal(directory.auctions());
         if (refusal.isEmpty()) {
             try {
-                restore(JsonFields.bytes(NameEraser.erase(toJson())));
+                restore(JsonFields.bytes(NameEraser.erase(toJson(), command.variesCase())));
                 event.web().onNamesErased();
                 erasure = command.erasure();
             } catch (MalformedException e) {

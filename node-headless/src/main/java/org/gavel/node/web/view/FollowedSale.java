@@ -52,6 +52,8 @@ final class FollowedSale implements RelayListener {
     private long listSeq;
     /** The lot of a single auction as it was last reported, or null. */
     private LotInfo item;
+    /** The texts of a single auction, whose stored result has none. */
+    private LotTexts singleTexts;
     /** The closing time of a sale that has not begun, or null, and the seq for which it was last requested. */
     private Long plannedCloseMs;
 
@@ -64,6 +66,7 @@ final class FollowedSale implements RelayListener {
         this.client = client;
         this.listed = listed;
         this.onChange = onChange;
+        singleTexts = LotTexts.of(listed.title(), null);
         ownLots = new OwnLots(listed.auctionId());
         news = new AuctionNews(listed.auctionId());
         history = new SaleHistory(client, listed.auctionId());
@@ -75,6 +78,13 @@ final class FollowedSale implements RelayListener {
         if (relay == null || relay.isEnded() && !relay.isOver()) {
             known = false;
             relay = client.relay(listed.auctionId(), listed.group(), this);
+        }
+    }
+
+    /** Takes over the texts of a single auction that is read again, as after an erasure of names. */
+    void keepTextsOf(FollowedSale earlier) {
+        if (earlier.listed.group() == listed.group() && earlier.item != null) {
+            singleTexts = earlier.complete(earlier.item).texts();
         }
     }
 
@@ -230,7 +240,7 @@ final class FollowedSale implements RelayListener {
                         .orElse(0);
         return new LotInfo(
                 lot.lot(),
-                LotTexts.of(listed.title(), null),
+                singleTexts,
                 lot.phase(),
                 lot.reserveMet(),
                 lot.priceCents(),

@@ -41,6 +41,7 @@ final class FollowedSales {
     }
 
     void update(RecentAuctions recent, long nowMs) {
+        Map<String, FollowedSale> before = Map.copyOf(byId);
         if (!recent.erasure().equals(erasure)) {
             erasure = recent.erasure();
             // Names are erased only while nothing runs, and the stored results have the pseudonyms.
@@ -53,6 +54,7 @@ final class FollowedSales {
             FollowedSale sale = byId.get(auction.auctionId());
             if (sale == null || sale.listed().group() != auction.group()) {
                 sale = new FollowedSale(client, auction, onChange);
+                Optional.ofNullable(before.get(auction.auctionId())).ifPresent(sale::keepTextsOf);
                 sale.setDirectory(directory);
                 sale.setSellers(sellers());
                 sale.setCorrections(corrections.of(auction.auctionId()));

@@ -2,6 +2,7 @@ package org.gavel.node.server.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -29,6 +30,8 @@ import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.MessageCodec;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the limits, the pages and the snapshots of the web directory. */
 class WebStateTest {
@@ -207,6 +210,21 @@ class WebStateTest {
         assertThat(checkIn(1, "Anna").reason()).contains("merging");
     }
 
+    @ParameterizedTest
+    @CsvSource({"false,Guest A", "true,GUest A"})
+    void shouldVaryTheCaseOfPseudonymsOnlyForAnOlderErasure(boolean isOlder, String second) {
+        checkIn(1, "Anna");
+        checkIn(2, "anna");
+        ClusterCommand.Erase erase = new ClusterCommand.Erase("erase", "e1", isOlder);
+
+        lab.say(erase);
+
+        assertThat(new String(erase.toBytes(), StandardCharsets.UTF_8).contains("variesCase"))
+                .isEqualTo(!isOlder);
+        assertThat(ring.event().web().guest(new Uid(1)).orElseThrow().name()).isEqualTo("Guest A");
+        assertThat(ring.event().web().guest(new Uid(2)).orElseThrow().name()).isEqualTo(second);
+    }
+
     @Test
     void shouldContinueFromASnapshotLikeTheOriginal() throws MalformedException {
         assertThat(ring.snapshot()).asString().doesNotContain("\"web\"");
@@ -226,7 +244,7 @@ class WebStateTest {
                         new WebChange.CheckIn(new Uid(2), "Ben", Tokens.hash("guest 1"), GuestContact.NONE),
                         KeptPaddles.ENTERED),
                 new EventStateCommand.Enter("undo", new Uid(9), "clara", 0, "", new Change.Reversal(1)),
-                new ClusterCommand.Erase("erase", "e1"))) {
+                new ClusterCommand.Erase("erase", "e1", false))) {
             assertThat(restored.apply(next.toBytes())).isEqualTo(ring.apply(next.toBytes()));
             assertThat(restored.snapshot()).isEqualTo(ring.snapshot());
             assertThat(restored.event().webPage(Position.START))

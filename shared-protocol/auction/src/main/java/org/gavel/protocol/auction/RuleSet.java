@@ -37,7 +37,7 @@ public enum RuleSet {
     FORMAT_21(21),
     /**
      * A clerk of a live sale can confirm a bid below the asking price. A block ends a guest's maxima on sold lots too,
-     * and a finished sale keeps the maxima of its passed lots.
+     * and a finished sale keeps its lots' descriptions and the maxima of its passed lots.
      */
     FORMAT_22(22);
 

@@ -151,10 +151,13 @@ public record SaleLot(
 
     /** Returns this lot as the record of a finished sale keeps it. */
     public SaleLot asRecord(RuleSet rules) {
-        SaleLot bare = withoutDetails();
-        return rules.includes(RuleSet.FORMAT_18)
-                ? new SaleLot(number, bare.texts.with(LotField.CATEGORY, category()), pricing, valueCents)
-                : bare;
+        LotTexts kept = withoutDetails()
+                .texts
+                .with(LotField.CATEGORY, rules.includes(RuleSet.FORMAT_18) ? category() : null)
+                .with(
+                        LotField.DESCRIPTION,
+                        rules.includes(RuleSet.FORMAT_22) && !description().isEmpty() ? description() : null);
+        return new SaleLot(number, kept, pricing, valueCents);
     }
 
     /** Returns the lot as JSON without its empty fields. The order of the members is part of the stored format. */

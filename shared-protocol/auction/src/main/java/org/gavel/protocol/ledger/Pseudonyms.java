@@ -5,8 +5,8 @@ import java.util.Map;
 import org.gavel.protocol.text.Names;
 
 /**
- * Hands out the names Guest A, Guest B and so on, in the order of asking. The ledger compares names both exactly and by
- * {@link Names#storedKey}, so other spellings of one name get the same pseudonym in another letter case.
+ * Hands out the names Guest A, Guest B and so on, in the order of asking. All spellings with one
+ * {@link Names#storedKey} get the same pseudonym, because the ledger groups its bills by that key.
  */
 public final class Pseudonyms {
     private static final int LETTERS = 26;
@@ -14,6 +14,15 @@ public final class Pseudonyms {
     private final Map<String, Integer> numbers = new HashMap<>();
     private final Map<String, Integer> spellings = new HashMap<>();
     private final Map<String, String> given = new HashMap<>();
+
+    private final boolean variesCase;
+
+    /**
+     * @param variesCase true to give each further spelling another letter case, as erasures before log format 22 did
+     */
+    public Pseudonyms(boolean variesCase) {
+        this.variesCase = variesCase;
+    }
 
     public String of(String name) {
         return given.computeIfAbsent(name, this::next);
@@ -44,7 +53,7 @@ public final class Pseudonyms {
     private String next(String name) {
         String key = Names.storedKey(name);
         numbers.putIfAbsent(key, numbers.size());
-        int spelling = spellings.merge(key, 1, Integer::sum) - 1;
+        int spelling = variesCase ? spellings.merge(key, 1, Integer::sum) - 1 : 0;
         StringBuilder pseudonym = new StringBuilder("G");
         for (char letter : "uest".toCharArray()) {
             pseudonym.append(spelling % 2 == 0 ? letter : Character.toUpperCase(letter));

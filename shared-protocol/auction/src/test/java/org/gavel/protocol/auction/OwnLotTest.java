@@ -34,8 +34,11 @@ class OwnLotTest {
                 aLot("1", "Port").start(10_00).increment(1_00).seller(seller).build();
         send(
                 state,
-                SaleWord.lots(
-                        List.of(new SaleLot("1", lot.texts().with(LotField.CATEGORY, "Wine"), lot.pricing(), 0))));
+                SaleWord.lots(List.of(new SaleLot(
+                        "1",
+                        lot.texts().with(LotField.CATEGORY, "Wine").with(LotField.DESCRIPTION, "Tawny"),
+                        lot.pricing(),
+                        0))));
         send(state, SaleWord.begin());
         return state;
     }
@@ -84,6 +87,12 @@ class OwnLotTest {
                 SaleWord.edit(
                         new SaleLot("1", seen.texts().with(LotField.SELLER, "Ida Roth"), seen.pricing(), 0), seen));
         assertThat(bid(state, "Ida").accepted()).isTrue();
+    }
+
+    @Test
+    void shouldKeepDescriptionsOnlyInNewRecords() {
+        assertThat(sale(RuleSet.FORMAT_21, "").snapshot().asRecord().toJson()).doesNotContain("Tawny");
+        assertThat(sale(RuleSet.CURRENT, "").snapshot().asRecord().toJson()).contains("Tawny");
     }
 
     @Test

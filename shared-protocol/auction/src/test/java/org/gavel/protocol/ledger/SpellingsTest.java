@@ -19,7 +19,7 @@ class SpellingsTest {
         assertThat(evening.balances()).containsExactly("O'X (5) €10.00", "O’X (5) €20.00");
         assertThat(evening.guest("o'x").name()).isEqualTo("O'X");
         assertThat(evening.guest("5 o’x").name()).isEqualTo("O’X");
-        Pseudonyms pseudonyms = new Pseudonyms();
+        Pseudonyms pseudonyms = new Pseudonyms(false);
         assertThat(List.of(pseudonyms.of("O'X"), pseudonyms.of("O’X"))).containsExactly("Guest A", "Guest B");
     }
 

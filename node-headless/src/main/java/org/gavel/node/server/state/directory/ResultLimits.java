@@ -13,7 +13,7 @@ import java.util.Optional;
 public record ResultLimits(int unbilledMax, int billedMax, long recordsCharsMax) {
     /**
      * A status lists all 4,000 auctions, with less than 1 KB each, in one message of up to 5 MiB. The records suffice
-     * for about forty long evenings.
+     * for about forty long evenings, or fewer if the lots have long descriptions.
      */
     public static final ResultLimits DEFAULTS = new ResultLimits(1_000, 3_000, 8_000_000);
 
