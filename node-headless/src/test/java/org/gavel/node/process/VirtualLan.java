@@ -24,7 +24,7 @@ import org.gavel.testing.Eventually;
  * Creates virtual machines for a test as network namespaces on a bridge, with their own interfaces, addresses and
  * firewalls. No traffic enters or leaves this network.
  */
-final class VirtualLan implements AutoCloseable {
+public final class VirtualLan implements AutoCloseable {
 
     private final String prefix = "gavel-" + Integer.toHexString(new SecureRandom().nextInt()) + "-";
     private final List<String> namespaces = new ArrayList<>();
@@ -39,7 +39,7 @@ final class VirtualLan implements AutoCloseable {
     }
 
     /** Skips the test, with the reason, if this system does not allow network namespaces. */
-    static VirtualLan orSkip(Path home) throws IOException, InterruptedException {
+    public static VirtualLan orSkip(Path home) throws IOException, InterruptedException {
         VirtualLan lan = new VirtualLan(home);
         String refusal;
         try {
@@ -78,7 +78,7 @@ final class VirtualLan implements AutoCloseable {
     }
 
     /** Creates a machine with an interface on the bridge. */
-    void machine(int number, String address) throws IOException, InterruptedException {
+    public void machine(int number, String address) throws IOException, InterruptedException {
         machine(number);
         cable(number, address);
     }
@@ -120,7 +120,7 @@ final class VirtualLan implements AutoCloseable {
     }
 
     /** Takes the link from a machine's cable, or gives it back. The machine keeps its address. */
-    void link(int number, boolean up) throws IOException, InterruptedException {
+    public void link(int number, boolean up) throws IOException, InterruptedException {
         run("ip -n %s link set v%d %s", bridge(), number, up ? "up" : "down");
     }
 
@@ -135,7 +135,7 @@ final class VirtualLan implements AutoCloseable {
 
     /** Loads nftables rules on a machine. Skips the test without nftables. */
     void rules(int machine, String rules) throws IOException, InterruptedException {
-        List<String> nft = List.of("ip", "netns", "exec", name(machine), "nft");
+        List<String> nft = with(on(machine), "nft");
         String refusal = attempt(with(nft, "list", "ruleset"), "");
         assumeTrue(refusal.isEmpty(), "this needs nftables, and here they cannot be had: " + refusal.strip());
         assertThat(attempt(with(nft, "-f", "-"), rules)).isEmpty();
@@ -187,7 +187,7 @@ final class VirtualLan implements AutoCloseable {
     }
 
     /** Holds a process of the program, which may still be running, and its output so far. */
-    record Running(Process process, Path out, Path err) {
+    public record Running(Process process, Path out, Path err) {
         String output() throws IOException {
             return Files.readString(out) + Files.readString(err);
         }
@@ -206,9 +206,14 @@ final class VirtualLan implements AutoCloseable {
         return start(machine, ProcessCluster.program().command(flags, List.of(line.split(" "))));
     }
 
+    /** Returns what precedes a command that is to run on a machine. */
+    public List<String> on(int machine) {
+        return List.of("ip", "netns", "exec", name(machine));
+    }
+
     /** Starts any program on a machine. */
-    Running start(int machine, List<String> program) throws IOException {
-        List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", name(machine)));
+    public Running start(int machine, List<String> program) throws IOException {
+        List<String> command = new ArrayList<>(on(machine));
         command.addAll(program);
         File out = Files.createTempFile(home, "out", ".txt").toFile();
         File err = Files.createTempFile(home, "err", ".txt").toFile();
@@ -253,7 +258,7 @@ final class VirtualLan implements AutoCloseable {
     }
 
     /** Waits until a process has printed a text. */
-    void awaitOutput(Running running, String text) {
+    public void awaitOutput(Running running, String text) {
         Eventually.USUALLY.sees("'" + text + "' is printed", running::output, output -> output.contains(text));
     }
 

@@ -3,12 +3,17 @@ package org.gavel.node.web.browser;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.logging.Level;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.gavel.node.web.WebCluster;
 import org.openqa.selenium.WindowType;
 import org.openqa.selenium.chrome.AddHasCdp;
@@ -48,15 +53,34 @@ final class Chromium implements AutoCloseable {
         assumeTrue(BROWSER.canExecute() && DRIVER.canExecute(), BROWSER + " or " + DRIVER + " is not installed");
     }
 
+    /**
+     * Starts the browser through a command such as {@code ip netns exec}. The driver reaches it through a pipe.
+     *
+     * @param addresses the IP addresses that it may contact
+     * @param folder takes the script that starts it
+     */
+    static Chromium behind(List<String> command, List<String> addresses, Path folder) throws IOException {
+        Path script = Files.writeString(
+                folder.resolve("chromium"),
+                "#!/bin/sh\nexec " + String.join(" ", command) + " " + BROWSER + " \"$@\"\n");
+        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+        ChromeOptions options = new ChromeOptions().setBinary(script.toFile()).addArguments("--remote-debugging-pipe");
+        return new Chromium(List.of(), Device.USUAL, options, addresses.stream().map(address -> "EXCLUDE " + address));
+    }
+
     Chromium(List<FaultyProxy> servers, Device device) {
+        this(
+                servers,
+                device,
+                new ChromeOptions().setBinary(BROWSER),
+                servers.stream().map(server -> "MAP " + server.host() + " 127.0.0.1"));
+    }
+
+    private Chromium(List<FaultyProxy> servers, Device device, ChromeOptions options, Stream<String> hostRules) {
         this.servers = servers;
-        String names = servers.stream()
-                .map(server -> "MAP " + server.host() + " 127.0.0.1, ")
-                .collect(Collectors.joining());
+        String names = hostRules.map(rule -> rule + ", ").collect(Collectors.joining());
         LoggingPreferences logs = new LoggingPreferences();
         logs.enable(LogType.BROWSER, Level.WARNING);
-        ChromeOptions options = new ChromeOptions();
-        options.setBinary(BROWSER);
         options.addArguments(
                 "--headless",
                 // The sandbox does not start for root, who runs the tests in a container.
