@@ -31,6 +31,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RandomNewsTest {
     private static final int STEPS = 60;
     private static final int GUESTS = 4;
+
+    /** These reopen a lot that the desk has given to another guest or voided, or take bids off a withdrawn one. */
+    private static final long[] REOPENING_SEEDS = {141000006, 141000022, 141000023, 141000062};
     /** One such item speaks for all lots of the bill. */
     private static final Set<NewsKind> OF_ALL_LOTS = EnumSet.of(
             NewsKind.BILLS_MERGED, NewsKind.BILLS_SEPARATED, NewsKind.SALE_CANCELLED, NewsKind.SALE_RESTORED);
@@ -74,8 +77,8 @@ class RandomNewsTest {
 
     static LongStream seeds() {
         long first = Long.getLong("gavel.firstSeed", 1);
-        return LongStream.range(
-                first, first + Long.getLong("gavel.seeds", Boolean.getBoolean("gavel.exhaustive") ? 200 : 8));
+        long count = Long.getLong("gavel.seeds", Boolean.getBoolean("gavel.exhaustive") ? 200 : 5);
+        return LongStream.concat(LongStream.of(REOPENING_SEEDS), LongStream.range(first, first + count));
     }
 
     @ParameterizedTest
@@ -95,8 +98,9 @@ class RandomNewsTest {
         evening = new NewsEvening(seed, random, guests);
         RandomSteps source = new RandomSteps(evening, random);
         Map<GuestView, Standing> before = standings();
-        for (int i = 0; i < steps; i++) {
-            RandomSteps.Step step = source.take(sale, ledger, i > steps * 3 / 4);
+        // An evening in which nothing has concerned a guest yet goes on, and is not ended.
+        for (int i = 0; i < steps || !hasHadNews() && i < 10 * steps; i++) {
+            RandomSteps.Step step = source.take(sale, ledger, i > steps * 3 / 4 && hasHadNews());
             story.add(0, step.description());
             evening.settle();
             if (random.nextInt(15) == 0 || i == steps - 1) {
@@ -113,7 +117,11 @@ class RandomNewsTest {
             }
             before = after;
         }
-        assertThat(seen.values()).as("the evening has had news").anyMatch(ids -> !ids.isEmpty());
+        assertThat(hasHadNews()).as("the evening has had news").isTrue();
+    }
+
+    private boolean hasHadNews() {
+        return seen.values().stream().anyMatch(ids -> !ids.isEmpty());
     }
 
     private Map<GuestView, Standing> standings() {

@@ -33,18 +33,16 @@ public final class SaleAmendments {
         Map<String, Map<Long, Holder>> holders = new HashMap<>();
         for (Hammer hammer : effects.hammers) {
             Matcher number = PURCHASE.matcher(hammer.lot());
-            if (hammer.saleId().equals(saleId) && number.matches()) {
-                Corrected now = Corrected.of(hammer, effects.naming(hammer.address()));
-                if (now.voided() || now.buyer() != null) {
-                    holders.computeIfAbsent(number.group(1), any -> new HashMap<>())
-                            .put(
-                                    Long.valueOf(number.group(2)),
-                                    now.voided()
-                                            ? Holder.NOBODY
-                                            : new Holder(
-                                                    now.buyer().id(),
-                                                    now.buyer().paddle()));
-                }
+            Corrected now = Corrected.of(hammer, effects.naming(hammer.address()));
+            if (hammer.saleId().equals(saleId) && (now.voided() || now.buyer() != null)) {
+                boolean isPurchase = number.matches();
+                holders.computeIfAbsent(isPurchase ? number.group(1) : hammer.lot(), any -> new HashMap<>())
+                        .put(
+                                isPurchase ? Long.parseLong(number.group(2)) : hammer.count(),
+                                now.voided()
+                                        ? Holder.NOBODY
+                                        : new Holder(
+                                                now.buyer().id(), now.buyer().paddle()));
             }
         }
         return new Amendments(holders, bills(saleId, bidders, effects));

@@ -166,7 +166,7 @@ final class ReferenceSale {
         lots.forEach(lot -> lot.correctPurchases(new JsonArray()));
         for (JsonElement one : command.getAsJsonArray("lots")) {
             LotModel lot = lot(text(one.getAsJsonObject(), "lot"));
-            if (lot != null) {
+            if (lot != null && lot.isFixed()) {
                 lot.correctPurchases(one.getAsJsonObject().getAsJsonArray("holders"));
             }
         }

@@ -14,7 +14,8 @@ import org.gavel.protocol.wire.MalformedException;
  * What the ledger's entries change in a running sale. The ledger decides, and the auctioneer copies its decisions into
  * the sale's log with this command, which replaces all earlier ones.
  *
- * @param holders for each lot's number, the holders of its corrected purchases by serial number
+ * @param holders for each lot's number, the holders of its corrected purchases by serial number, or of a lot that takes
+ *     bids by the time of its hammer
  * @param bills maps each paddle of a merged bill to the lowest paddle of that bill
  */
 public record Amendments(Map<String, Map<Long, Holder>> holders, Map<Integer, Integer> bills) {

@@ -1,5 +1,6 @@
 package org.gavel.protocol.auction.sale;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
@@ -7,6 +8,7 @@ import java.util.Set;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.Bidders;
 import org.gavel.protocol.auction.CommandResult;
+import org.gavel.protocol.auction.Holder;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.NewsKind;
@@ -112,6 +114,9 @@ final class NewsRules {
 
     private void onTakenBack(Uid guest, NewsKind kind) {
         tell(guest, kind);
+        if (after.phase() != LotPhase.OPEN) {
+            return; // Nobody is winning a lot that is passed or withdrawn.
+        }
         if (!formerLeader.equals(leader)) {
             tell(formerLeader, NewsKind.OUTBID);
             tell(leader, NewsKind.WINNING_AGAIN);
@@ -123,8 +128,9 @@ final class NewsRules {
 
     private void onPhase() {
         if (before.phase() == LotPhase.SOLD) {
-            tell(formerLeader, NewsKind.WIN_UNDONE);
-            tellPartners(formerLeader, NewsKind.WIN_UNDONE, 0, 0);
+            Uid buyer = takeBuyer();
+            tell(buyer, NewsKind.WIN_UNDONE);
+            tellPartners(buyer, NewsKind.WIN_UNDONE, 0, 0);
         }
         if (after.phase() == LotPhase.SOLD) {
             tell(leader, NewsKind.WON);
@@ -141,7 +147,17 @@ final class NewsRules {
                     case OPEN, WAITING -> NewsKind.REOPENED;
                 };
         tell(formerLeader, others);
-        store.followers(after.lot().number()).forEach(guest -> tell(guest, others));
+        // A guest who had news under a bare paddle may have joined the sale since.
+        store.followers(after.lot().number())
+                .forEach(guest -> tell(bidders.of(guest) == null ? idOf(paddleOf(guest)) : guest, others));
+    }
+
+    /** Returns who had the lot on their bill until it was reopened. The ledger's correction ends with its hammer. */
+    private Uid takeBuyer() {
+        Map<String, Holder> others = new HashMap<>(store.holders());
+        Holder holder = others.remove(before.lot().number());
+        store.setHolders(others);
+        return holder == null ? formerLeader : holder.paddle() == 0 ? holder.id() : idOf(holder.paddle());
     }
 
     private void tell(Uid guest, NewsKind kind) {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.gavel.protocol.auction.Holder;
 import org.gavel.protocol.auction.NewsKind;
 import org.gavel.protocol.auction.sale.SaleNews.Item;
 import org.gavel.protocol.identity.Uid;
@@ -23,6 +24,7 @@ final class NewsStore {
 
     private final Map<Uid, List<Item>> byGuest = new HashMap<>();
     private final Set<Uid> changed = new HashSet<>();
+    private Map<String, Holder> holders = Map.of();
     private long lastSerial;
     private boolean isSerialUsed;
     private int size;
@@ -105,6 +107,16 @@ final class NewsStore {
         return followers;
     }
 
+    /** See {@link SaleNews#holders}. */
+    Map<String, Holder> holders() {
+        return holders;
+    }
+
+    void setHolders(Map<String, Holder> present) {
+        holders = present;
+        snapshot = null;
+    }
+
     List<Item> of(Uid guest) {
         return byGuest.getOrDefault(guest, List.of());
     }
@@ -116,7 +128,7 @@ final class NewsStore {
 
     SaleNews snapshot() {
         if (snapshot == null) {
-            snapshot = new SaleNews(lastSerial, Collections.unmodifiableMap(new HashMap<>(byGuest)));
+            snapshot = new SaleNews(lastSerial, Collections.unmodifiableMap(new HashMap<>(byGuest)), holders);
         }
         return snapshot;
     }
@@ -124,6 +136,7 @@ final class NewsStore {
     void restore(SaleNews news) {
         byGuest.clear();
         byGuest.putAll(news.byGuest());
+        holders = news.holders();
         lastSerial = news.lastSerial();
         size = byGuest.values().stream().mapToInt(List::size).sum();
         snapshot = news;

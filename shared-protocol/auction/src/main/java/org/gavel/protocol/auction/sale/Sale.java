@@ -173,6 +173,7 @@ public final class Sale {
     public void amend(Amendments amendments) {
         paddles.setBills(amendments.bills());
         corrections().amend(amendments);
+        news.setHolders(corrections().holdersOfSoldLots(amendments));
     }
 
     /** Ends one lot whose time is up, or else opens the next lot. Returns null if neither is due. */
@@ -218,7 +219,9 @@ public final class Sale {
     }
 
     public boolean lacks(Amendments amendments) {
-        return !paddles.bills().equals(amendments.bills()) || corrections().lacks(amendments);
+        return !paddles.bills().equals(amendments.bills())
+                || corrections().lacks(amendments)
+                || !news.holders().equals(corrections().holdersOfSoldLots(amendments));
     }
 
     public RemovalPreview previewRemoval(int paddle, long timeMs) {

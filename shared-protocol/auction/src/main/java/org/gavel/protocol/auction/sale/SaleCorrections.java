@@ -1,10 +1,12 @@
 package org.gavel.protocol.auction.sale;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.Bidders;
 import org.gavel.protocol.auction.CommandResult;
+import org.gavel.protocol.auction.Holder;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.LotState;
 import org.gavel.protocol.auction.Participant;
@@ -217,6 +219,20 @@ sealed class SaleCorrections permits OlderSaleCorrections {
                 lots.put(lot.withPurchases(now));
             }
         }
+    }
+
+    /** Returns the holders whom the ledger names for the lots that are sold to a bidder. */
+    Map<String, Holder> holdersOfSoldLots(Amendments amendments) {
+        Map<String, Holder> holders = new HashMap<>();
+        amendments.holders().forEach((number, byHammer) -> {
+            LotState lot = lots.lot(number);
+            if (lot != null && lot.phase() == LotPhase.SOLD && !lot.lot().hasFixedPrice()) {
+                holders.compute(
+                        lot.lot().number(),
+                        (any, none) -> byHammer.get(lot.standing().endsAtMs()));
+            }
+        });
+        return holders;
     }
 
     private static Purchases amended(LotState lot, Amendments amendments) {

@@ -3,6 +3,7 @@ package org.gavel.protocol.auction.sale;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.gavel.protocol.auction.Holder;
 import org.gavel.protocol.auction.NewsKind;
 import org.gavel.protocol.auction.codec.Varints;
 import org.gavel.protocol.identity.Uid;
@@ -14,9 +15,10 @@ import org.gavel.protocol.wire.MalformedException;
  *
  * @param lastSerial the number of the last command that has caused news
  * @param byGuest each guest's items, oldest first
+ * @param holders who has each sold lot that the ledger has voided or given to a guest, and must be told if it reopens
  */
-public record SaleNews(long lastSerial, Map<Uid, List<Item>> byGuest) {
-    public static final SaleNews NONE = new SaleNews(0, Map.of());
+public record SaleNews(long lastSerial, Map<Uid, List<Item>> byGuest, Map<String, Holder> holders) {
+    public static final SaleNews NONE = new SaleNews(0, Map.of(), Map.of());
 
     /** The field of a sale's snapshot. Clients do not show it. */
     public static final String FIELD = "news";
@@ -42,7 +44,7 @@ public record SaleNews(long lastSerial, Map<Uid, List<Item>> byGuest) {
 
     /** Returns the news in Base64, or null if there has been none. */
     String encode() {
-        if (lastSerial == 0) {
+        if (equals(NONE)) {
             return null;
         }
         Varints out = new Varints().put(lastSerial).put(byGuest.size());
@@ -53,6 +55,9 @@ public record SaleNews(long lastSerial, Map<Uid, List<Item>> byGuest) {
                 out.put(item.count << 2 | (item.isPartners ? 2 : 0) | (item.isMaximumSeen ? 1 : 0));
             }
         });
+        out.put(holders.size());
+        new TreeMap<>(holders)
+                .forEach((lot, holder) -> out.put(lot).put(holder.id().value()).put(holder.paddle()));
         return out.toBase64();
     }
 
@@ -65,7 +70,9 @@ public record SaleNews(long lastSerial, Map<Uid, List<Item>> byGuest) {
         long lastSerial = in.number();
         Map<Uid, List<Item>> byGuest = new TreeMap<>();
         in.list(() -> byGuest.put(new Uid(in.number()), List.copyOf(in.list(() -> readItem(in)))));
-        return new SaleNews(lastSerial, byGuest);
+        Map<String, Holder> holders = new TreeMap<>();
+        in.list(() -> holders.put(in.text(), new Holder(new Uid(in.number()), (int) in.number())));
+        return new SaleNews(lastSerial, byGuest, holders);
     }
 
     private static Item readItem(Varints.Reader in) {
