@@ -151,7 +151,7 @@ class WebModelInClusterTest {
                 .extracting(bid -> bid.bidder().name(), bid -> bid.bidder().paddle(), HistoryLine::amountCents)
                 .containsExactly(tuple("Ben", ben.paddle(), 15_00L), tuple("Anna", anna.paddle(), 10_00L));
         assertThat(lot("401")).isSameAs(earlier.lots().get(400));
-        assertThat(accounts).containsExactly(ben.paddle());
+        assertThat(accounts).as("Anna has the news that she is outbid").containsOnly(ben.paddle(), anna.paddle());
     }
 
     @Test

@@ -1,6 +1,7 @@
 import { byId, element, setAttribute, setText, show } from "./dom.js";
 import { sleep } from "./http.js";
 import { sentences, t } from "./locale.js";
+import { formatMoney } from "./money.js";
 import { subjectOf } from "./news.js";
 import { itemMessage } from "./news-wording.js";
 import { isStale } from "./outbox.js";
@@ -178,7 +179,12 @@ export class Messages {
       const answer = this.#messages.get(subject);
       // A guest who bids has seen the lot's message, and the answer says what became of the bid.
       if (bidding.has(subject) && known) news.markRead([item]);
-      if (bidding.has(subject) || (item.kind === "outbid" && answer?.tone === "bad" && !answer.isRefusal)) continue;
+      if (bidding.has(subject)) continue;
+      if (item.kind === "outbid" && answer?.tone === "bad" && !answer.isRefusal) {
+        const lot = lots.get(subject);
+        if (lot) answer.text = t("news.atOnceText", { price: formatMoney(lot.priceCents, lot.sale) });
+        continue;
+      }
       const message = itemMessage(item, sales, isLatest);
       if (!message) continue;
       shown.add(item.id);
