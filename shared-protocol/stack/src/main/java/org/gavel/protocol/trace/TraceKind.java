@@ -10,6 +10,8 @@ public enum TraceKind implements Worded {
     // Discovery and membership.
     START,
     SEARCHING,
+    /** A member has answered the broadcast of a searching node, which is the event's peer. */
+    HELLO_ANSWERED,
     FOUNDER,
     NO_FOUNDER,
     FOUNDING,
@@ -33,6 +35,8 @@ public enum TraceKind implements Worded {
     // The ring and its manager.
     VIEW,
     LEARNER,
+    /** A learner has acknowledged the whole log to its leader. */
+    CAUGHT_UP,
     REFUSED,
     REBALANCED,
     DRAINING,
@@ -86,6 +90,10 @@ public enum TraceKind implements Worded {
     COMMIT_SENT,
     COMMITTED,
     DELIVERED_SENT,
+    /** The leader has sent a committed entry to a participant again, because it was not acknowledged in time. */
+    DELIVERED_REPAIRED,
+    /** A participant has acknowledged a committed entry. */
+    DELIVERY_ACKNOWLEDGED,
 
     // Groups other than the ring.
     ASSIGNED,
