@@ -149,3 +149,17 @@ test("the answer that a bid is outbid at once stands in for the news", () => {
   dismiss();
   assert.match(see(items, RIVAL), NO_MESSAGE);
 });
+
+test("a cancelled sale has no news of its lots until it counts again", () => {
+  const see = openPage();
+  const ofWholeSale = (entry, kind) => ofLedger(entry, kind, { lot: undefined, title: "Fair" });
+  const items = [ofLedger(1, "awarded", { amountCents: 5000 }), ofWholeSale(2, "sale-cancelled")];
+  assert.match(see(items), /The sale Fair was cancelled/);
+  dismiss();
+  assert.match(see(items), NO_MESSAGE);
+
+  items.push(ofWholeSale(3, "sale-restored"));
+  assert.match(see(items), /The sale Fair counts again/);
+  dismiss();
+  assert.match(see(items), /The desk has put Clock on your bill/);
+});

@@ -58,7 +58,10 @@ export class News {
   get unread() {
     if (!this.#page.sales.me) return [];
     const latest = new Map(this.items.map((item) => [subjectOf(item), item]));
+    const isOfCancelledSale = (/** @type {NewsItem} */ { saleId, lot }) =>
+      saleId && lot && latest.get(lotKey(saleId, ""))?.kind === "sale-cancelled";
     return this.items
+      .filter((item) => !isOfCancelledSale(item))
       .map((item) => ({ item, isLatest: latest.get(subjectOf(item)) === item }))
       .filter(({ item, isLatest }) => (isLatest || LASTING.test(item.kind)) && !this.#isRead(item));
   }
