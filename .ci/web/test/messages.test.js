@@ -163,3 +163,26 @@ test("a cancelled sale has no news of its lots until it counts again", () => {
   dismiss();
   assert.match(see(items), /The desk has put Clock on your bill/);
 });
+
+test("a guest's own purchase does not hide one that a clerk has entered meanwhile", async () => {
+  const see = openPage();
+  const items = [ofSale(1, "bought", { amountCents: 500, count: 3 })];
+  const bid = {
+    saleId: "s",
+    lot: "1",
+    title: "Clock",
+    money: SALE,
+    amountCents: 500,
+    count: 1,
+    wantedAtMs: Date.now(),
+  };
+  see.page.outbox.bids = [bid];
+  see(items);
+  see(items);
+  see.page.outbox.bids = [];
+  await see.messages.report(bid, { result: "accepted", seq: 1 });
+
+  assert.match(see(items), /banner good/);
+  dismiss();
+  assert.match(see(items), /warn: You bought 3.*€15/);
+});

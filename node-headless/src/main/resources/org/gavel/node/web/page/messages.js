@@ -2,7 +2,7 @@ import { byId, element, setAttribute, setText, show } from "./dom.js";
 import { sleep } from "./http.js";
 import { sentences, t } from "./locale.js";
 import { formatMoney } from "./money.js";
-import { subjectOf } from "./news.js";
+import { isOfPurchase, subjectOf } from "./news.js";
 import { itemMessage } from "./news-wording.js";
 import { isStale } from "./outbox.js";
 import { linkTo } from "./router.js";
@@ -102,7 +102,8 @@ export class Messages {
     const standing = lot && sales.standing(lot);
     const key = lotKey(bid.saleId, bid.lot);
     // The answer says how the lot stands. Only the news of being outbid has to outlast a reload.
-    if (isAccepted && standing) news.markRead(news.about(key).filter(({ kind }) => kind !== "outbid"));
+    const answered = news.about(key).filter((item) => item.kind !== "outbid" && !isOfPurchase(item));
+    if (isAccepted && standing) news.markRead(answered);
     this.answers++;
     this.add({ ...answerMessage(bid, answer, lot, standing), isRefusal: !isAccepted }, key);
   }
@@ -178,8 +179,10 @@ export class Messages {
       const known = this.#messages.get(item.id);
       const answer = this.#messages.get(subject);
       // A guest who bids has seen the lot's message, and the answer says what became of the bid.
-      if (bidding.has(subject) && known) news.markRead([item]);
-      if (bidding.has(subject)) continue;
+      if (bidding.has(subject) && !isOfPurchase(item)) {
+        if (known) news.markRead([item]);
+        continue;
+      }
       if (item.kind === "outbid" && answer?.tone === "bad" && !answer.isRefusal) {
         const lot = lots.get(subject);
         if (lot) answer.text = t("news.atOnceText", { price: formatMoney(lot.priceCents, lot.sale) });

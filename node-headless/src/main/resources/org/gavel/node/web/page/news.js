@@ -21,6 +21,12 @@ function hash(text) {
  */
 export const subjectOf = ({ id, saleId, lot }) => (saleId ? lotKey(saleId, lot ?? "") : id);
 
+/**
+ * Whether an item is about a purchase at a fixed price. The answer to the guest's own purchase says nothing of another.
+ * @param {NewsItem} item
+ */
+export const isOfPurchase = ({ kind }) => kind === "bought" || kind === "purchase-taken-back";
+
 /** Holds the guest's news as the server lists it, and remembers which items the guest has read. */
 export class News {
   /** @type {NewsItem[]} */
