@@ -69,7 +69,7 @@ final class AuctionLogReader implements LinkListener, OrderedReceiver.Sink {
         links.send(
                 auctioneer.ref(),
                 NodeReport.auctionGroup(auctioneer),
-                new AuctionMessage.Attach(auctioneer.auctionId(), self.uid(), NAME, fromIndex));
+                new AuctionMessage.Attach(auctioneer.auctionId(), self.uid(), NAME, fromIndex, false));
     }
 
     @Override

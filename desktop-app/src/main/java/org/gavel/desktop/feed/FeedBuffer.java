@@ -8,6 +8,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.gavel.protocol.client.session.HeldBack;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
@@ -130,7 +132,17 @@ public final class FeedBuffer {
     }
 
     public synchronized void market(Market newest) {
-        market = newest;
+        market = newest.with(market.own());
+    }
+
+    /** Names the user of this app. */
+    public synchronized void user(Uid bidder) {
+        market = market.with(new OwnClient(bidder, market.own().heldBack()));
+    }
+
+    /** Records that the user's client holds an entry back, or no longer does. */
+    public synchronized void heldBack(HeldBack entry) {
+        market = market.with(market.own().with(entry));
     }
 
     public synchronized Market market() {
@@ -149,7 +161,7 @@ public final class FeedBuffer {
         events.clear();
         remembered.clear();
         past = 0;
-        market = Market.NONE;
+        market = Market.NONE.with(new OwnClient(market.own().bidder(), List.of()));
         trouble = "";
         reset = true;
     }

@@ -68,7 +68,7 @@ public final class LiveFeed implements ClusterFeed {
         this.admission = admission;
         this.turnedAway = turnedAway;
         this.host = host;
-        this.house = new RenamableClient(history.record(journal.observe(house), settings.bidder()));
+        this.house = new RenamableClient(history.record(journal.observe(own(house)), settings.bidder()));
         this.localNodes = localNodes;
         this.commands = new LiveCommands(house, console, localNodes, buffer, () -> settings().name());
         closeWith(console::close);
@@ -121,6 +121,13 @@ public final class LiveFeed implements ClusterFeed {
             ClientSettings.defaults(settings.cluster(), settings.bidder(), settings.name()), admission, sentence -> { });
     }
 
+    /** Makes a client that of the user. */
+    private GavelClient own(GavelClient client) {
+        buffer.user(client.bidderId());
+        client.onHeldBack(buffer::heldBack);
+        return client;
+    }
+
     /** Where it listens. */
     public FeedSettings settings() {
         return settings;
@@ -164,7 +171,7 @@ public final class LiveFeed implements ClusterFeed {
             return;
         }
         try {
-            house.switchTo(history.record(journal.observe(client(locate(next), next, admission)), bidder), !bidder.equals(settings.bidder()));
+            house.switchTo(history.record(journal.observe(own(client(locate(next), next, admission))), bidder), !bidder.equals(settings.bidder()));
         } catch (IOException e) {
             throw new UncheckedIOException("the new name could not be used: " + e.getMessage(), e);
         }

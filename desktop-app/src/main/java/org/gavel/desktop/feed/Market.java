@@ -12,9 +12,19 @@ import org.gavel.protocol.client.ClusterStatus;
  * @param status  the ring in order and every auction, finished ones too, or null before the first answer
  * @param atMs    when it arrived, by the feed's clock; 0 before the first answer
  * @param trouble why the last question had no answer, as a sentence; empty if it had one
+ * @param own     what this app's own client knows besides
  */
-public record Market(AuctionList list, ClusterStatus status, long atMs, String trouble) {
+public record Market(AuctionList list, ClusterStatus status, long atMs, String trouble, OwnClient own) {
     public static final Market NONE = new Market(null, null, 0, "");
+
+    /** Creates the manager's answers alone. */
+    public Market(AuctionList list, ClusterStatus status, long atMs, String trouble) {
+        this(list, status, atMs, trouble, OwnClient.NONE);
+    }
+
+    Market with(OwnClient client) {
+        return client.equals(own) ? this : new Market(list, status, atMs, trouble, client);
+    }
 
     /** Which copies of an auction are here that stands still, as too few are; empty if it goes on. */
     public Optional<AuctionInfo.Copies> standstill(String auctionId) {
@@ -49,6 +59,6 @@ public record Market(AuctionList list, ClusterStatus status, long atMs, String t
 
     /** The same, with a question since that had no answer. */
     public Market withTrouble(String sentence) {
-        return new Market(list, status, atMs, sentence);
+        return new Market(list, status, atMs, sentence, own);
     }
 }

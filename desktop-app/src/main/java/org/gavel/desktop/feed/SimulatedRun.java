@@ -151,6 +151,8 @@ final class SimulatedRun {
     private ConfinedClient userClient() {
         SimulatedClient client = world.newClient(user.name(), user.bidder());
         client.host().jumpWallClock(user.realClockMs() - client.host().wallClockMs());
+        buffer.user(user.bidder());
+        client.client().onHeldBack(buffer::heldBack);
         return new ConfinedClient(Runnable::run, client.client(), SimulatedFeed.ENDED);
     }
 

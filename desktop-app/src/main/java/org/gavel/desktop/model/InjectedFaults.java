@@ -74,7 +74,7 @@ public final class InjectedFaults {
             case KEEP_DOWN ->
                 view.power().of(node.uid()) == NodePower.ON || view.power().of(node.uid()) == NodePower.ABSENT;
             case PAUSE, ISOLATE -> view.power().of(node.uid()) == NodePower.ON;
-            case LOSE, DELAY -> node.health().isLiving() || node.cause() == DownCause.SILENT;
+            case LOSE, LOSE_TO_CLIENTS, DELAY -> node.health().isLiving() || node.cause() == DownCause.SILENT;
             default ->
                 node.seenMsAgo() <= ClusterModel.MISSED_BEATS * ClusterModel.heartbeatMs(node.status())
                         && (node.health().isLiving() || node.seenMsAgo() < node.downMs());
@@ -156,6 +156,9 @@ public final class InjectedFaults {
                         lines,
                         same,
                         share(fault) + " to " + (same.size() >= view.alive() ? "all nodes" : who(nodes(same)))));
+        where(Kind.LOSE_TO_CLIENTS::equals).stream()
+                .collect(Collectors.groupingBy(hit -> hit.fault().percent(), LinkedHashMap::new, Collectors.toList()))
+                .forEach((percent, same) -> add(lines, same, "Loss: " + percent + "% of the datagrams to bidders"));
         return lines;
     }
 

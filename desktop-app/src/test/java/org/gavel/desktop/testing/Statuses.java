@@ -17,7 +17,7 @@ public final class Statuses {
     public static NodeStatus.Details details(boolean allowFaults) {
         return new NodeStatus.Details(allowFaults, 2_000,
             List.of(new NodeStatus.ElectionReport(1, "idle", "1.1", 1, true, "", "", 0, 0, 0, uid(1).toString(), "")),
-            new NodeStatus.LinkReport(20, 15, 0, 3, 0, 0, 4, 210), new NodeStatus.LogReport(1, 1, uid(0).toString(), List.of(), null, null, null), null, -1, List.of(), null, null, null, null, 0);
+            new NodeStatus.LinkReport(20, 15, 0, 3, 0, 0, 4, 210), new NodeStatus.LogReport(1, 1, uid(0).toString(), List.of(), null, null, null, null), null, -1, List.of(), null, null, null, null, 0);
     }
 
     /** The same node, started with or without {@code --allow-faults}. */

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.ClientSettings;
+import org.gavel.protocol.client.session.HeldBack;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.host.udp.UdpHost;
@@ -76,6 +77,11 @@ public final class GavelClient extends ConfinedClient {
         udp.start(links[0]);
         opened.submit(() -> opened.clientThread = Thread.currentThread());
         return opened;
+    }
+
+    /** Names the one listener for the entries that arrive behind a gap. It runs on the client's thread. */
+    public void onHeldBack(Consumer<HeldBack> listener) {
+        submit(() -> client().onHeldBack(listener));
     }
 
     /** Freezes this client for the given time, together with the node that it belongs to. */

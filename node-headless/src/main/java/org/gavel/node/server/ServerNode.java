@@ -308,6 +308,11 @@ public final class ServerNode {
         }
 
         @Override
+        public void onDeliveriesChanged() {
+            api.status().progressed();
+        }
+
+        @Override
         public void onCopy(AuctionGroup auction) {
             auction.group().measure(meter);
             control.onReplicaAssigned();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.server.api.DownedNode;
 import org.gavel.node.verification.simulation.SimulatedClient;
@@ -16,6 +17,7 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.faults.FaultPlans;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
@@ -215,6 +217,12 @@ class FaultCommandsTest {
         assertThat(lost / (lost + active.inside().linkCounters().received() - received))
                 .isBetween(0.15, 0.25);
         assertThat(faults()).containsExactly(InjectedFault.Kind.LOSE);
+
+        run("heal");
+        run("degrade 40 --bidders");
+        assertThat(faults()).containsOnly(InjectedFault.Kind.LOSE_TO_CLIENTS);
+        assertThat(LongStream.range(0, 20).map(i -> bidAndTime()).max().orElseThrow())
+                .isGreaterThanOrEqualTo(FaultPlans.VISIBLE_RESEND_MS);
     }
 
     @ParameterizedTest

@@ -28,7 +28,7 @@ class GuestTraceTest {
         assertThat(events)
                 .filteredOn(event -> event.is(TraceKind.SUBMIT_RECEIVED) || event.is(TraceKind.DELIVERED_SENT))
                 .extracting(TraceEvent::peerName)
-                .containsExactly("Ada", "Ada", "Ben", "Ben");
+                .containsExactly("Ada", "clara", "Ada", "Ben", "clara", "Ben");
         assertThat(events).extracting(TraceEvent::sentence).noneMatch(sentence -> sentence.contains("web-"));
     }
 }

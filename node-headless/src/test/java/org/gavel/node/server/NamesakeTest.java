@@ -15,7 +15,6 @@ import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.messages.AuctionMessage;
-import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
@@ -140,7 +139,7 @@ class NamesakeTest {
         NodeRef client = listening(codes);
         Running node = cluster.idle().get(0);
         for (long group : List.of(own + 4711, own)) {
-            node.host.execute(() -> node.node.auctions().onMessage(client.peer(), client, group, new AuctionMessage.Attach(LAMP, client.uid(), "olga", 0)));
+            node.host.execute(() -> node.node.auctions().onMessage(client.peer(), client, group, new AuctionMessage.Attach(LAMP, client.uid(), "olga", 0, false)));
             cluster.run(100);
         }
 

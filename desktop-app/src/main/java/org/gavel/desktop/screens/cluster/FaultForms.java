@@ -26,6 +26,7 @@ import org.gavel.protocol.wire.InjectedFault;
 final class FaultForms {
     private static final int SECONDS = 60;
     private static final int LOST_PERCENT = 20;
+    private static final int LOST_TO_BIDDERS_PERCENT = 40;
     private static final int DELAY_MS = 300;
 
     /** Says which datagrams a partition drops. */
@@ -151,6 +152,20 @@ final class FaultForms {
                         percent)
                 .disableProperty()
                 .bind(Bindings.isEmpty(hit.picked()));
+    }
+
+    /** Every node gets this fault, so that it outlasts a failover. */
+    void loseToBidders() {
+        NumberField percent = percent("Lose", LOST_TO_BIDDERS_PERCENT);
+        ask(
+                "Lose datagrams to bidders?",
+                "The auctioneer loses a random share of what it sends to bidders. It waits "
+                        + FaultPlans.VISIBLE_RESEND_MS
+                        + " ms before it repeats a datagram, so that you can watch the gap under Deliveries.",
+                "Lose datagrams",
+                "You caused a loss of datagrams to bidders",
+                () -> FaultPlans.lossToBidders(uids(nodes), percent.value(), forMs()),
+                percent);
     }
 
     void delay() {

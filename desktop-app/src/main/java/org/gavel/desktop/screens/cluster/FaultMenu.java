@@ -35,6 +35,7 @@ final class FaultMenu extends MenuButton {
         add("Unplug a machine…", this::unplug);
         add("Partition the network…", () -> open(FaultForms::partition));
         add("Lose datagrams…", () -> open(FaultForms::lose));
+        add("Lose datagrams to bidders…", () -> open(FaultForms::loseToBidders));
         add("Delay datagrams…", () -> open(FaultForms::delay));
         getItems().add(new SeparatorMenuItem());
         add("Heal all", actions::healAll);

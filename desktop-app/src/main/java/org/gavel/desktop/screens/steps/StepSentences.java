@@ -125,7 +125,9 @@ record StepSentences(PausedInstant instant, Function<String, MoneyFormat> moneyO
         if (faults.contains(InjectedFault.Kind.PAUSE)) {
             return "is frozen, and has yet to read ";
         }
-        return faults.contains(InjectedFault.Kind.LOSE) || faults.contains(InjectedFault.Kind.DELAY)
+        return faults.contains(InjectedFault.Kind.LOSE)
+                        || faults.contains(InjectedFault.Kind.LOSE_TO_CLIENTS)
+                        || faults.contains(InjectedFault.Kind.DELAY)
                 ? "may have received "
                 : "received ";
     }

@@ -40,7 +40,7 @@ final class BidEpisodes {
                                     ? isReplica(event.node(), event.peer())
                                     : isReplica(event.peer(), event.node()));
                 case "committed" -> atAuctioneer && event.message() == 0 && committed == null;
-                case "delivered" -> atAuctioneer && isFirst(event);
+                case "delivered" -> atAuctioneer && (event.is(TraceKind.DELIVERED_REPAIRED) || isFirst(event));
                 default -> false;
             };
         }
@@ -67,8 +67,13 @@ final class BidEpisodes {
             Map<Long, String> notes = new HashMap<>();
             entries.stream()
                     .filter(TimelineEntry::isClient)
-                    .forEach(entry -> notes.put(entry.number(), entry.event().isSending() ? title : answer));
+                    .forEach(entry -> notes.put(
+                            entry.number(), entry.event().isSending() ? title : isSubmitter(entry) ? answer : ""));
             return new Episode(title, detail, notes, entries, List.of(), null, null);
+        }
+
+        private boolean isSubmitter(TimelineEntry client) {
+            return client.event().node().equals(submitted.event().peer());
         }
 
         void add(TimelineEntry entry) {
@@ -112,7 +117,7 @@ final class BidEpisodes {
             }
             if (command != null) {
                 command.add(entry);
-                if (entry.is(TraceKind.DELIVERED_SENT)) {
+                if (entry.is(TraceKind.DELIVERED_SENT) || entry.is(TraceKind.DELIVERED_REPAIRED)) {
                     answers.put(MessageKey.of(event), command);
                 }
             }

@@ -141,8 +141,9 @@ final class DiagramLayout {
         }
         for (SpaceTimeDiagram.Mark mark : marks.values()) {
             TraceEvent event = mark.entry().event();
-            if (event.isSending() && !received.contains(mark.entry().number()) && laneOf.containsKey(event.peer())) {
-                arrows.add(arrow(mark, null, laneOf.get(event.peer())));
+            Integer toLane = laneOf.get(event.peerName().isEmpty() ? event.peer() : event.peerName());
+            if (event.isSending() && !received.contains(mark.entry().number()) && toLane != null) {
+                arrows.add(arrow(mark, null, toLane));
             }
         }
         List<SpaceTimeDiagram.Box> boxes = episodes.stream()
@@ -199,6 +200,9 @@ final class DiagramLayout {
                 clients.add(entry.client());
             } else {
                 nodes.add(event.node());
+                if (event.isSending() && !event.peerName().isEmpty()) {
+                    clients.add(event.peerName());
+                }
                 if (ElectionMessage.isEnd(event)) {
                     nodes.add(event.peer());
                 }
@@ -292,6 +296,7 @@ final class DiagramLayout {
             case DOT ->
                 switch (event.type()) {
                     case PROMISED -> "Quorum";
+                    case DELIVERED_REPAIRED -> "Sent again";
                     case FENCED -> "Steps down";
                     case TAKE_OVER_FAILED -> "Failover failed";
                     case CORRUPTION -> "Corruption";

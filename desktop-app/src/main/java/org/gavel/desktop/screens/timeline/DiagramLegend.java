@@ -39,6 +39,7 @@ final class DiagramLegend extends FlowPane {
         arrow("Message", Pen.SOLID);
         arrow("Reply", Pen.REPLY);
         arrow("Announcement", Pen.ANNOUNCEMENT);
+        add("Lost", LINE_WIDTH, 1, pen -> pen.lost(1, MIDDLE, LINE_WIDTH - 5, MIDDLE));
         symbol("Down", Symbol.CRASH);
         symbol("Suspicion", Symbol.SUSPICION);
         symbol("Token discarded", Symbol.DISCARD);

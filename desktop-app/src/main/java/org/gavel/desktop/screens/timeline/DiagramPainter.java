@@ -263,7 +263,16 @@ final class DiagramPainter {
 
     /** A message without a receipt is drawn as a short arrow that points towards the receiver. */
     private static double endX(SpaceTimeDiagram.Arrow arrow) {
-        return arrow.to() == null ? arrow.from().x() + 12 : arrow.to().x();
+        return arrow.to() == null
+                ? arrow.from().x() + (arrow.isLost() ? 24 : 12)
+                : arrow.to().x();
+    }
+
+    /** A lost message ends just before its receiver's line, so that it is clear who misses it. */
+    private double endY(SpaceTimeDiagram.Arrow arrow) {
+        double y = plot.y(arrow.from().lane());
+        double side = Math.signum(plot.y(arrow.toLane()) - y);
+        return arrow.isLost() ? plot.y(arrow.toLane()) - side * 9 : y + side * 20;
     }
 
     private void arrow(SpaceTimeDiagram.Arrow arrow) {
@@ -272,10 +281,12 @@ final class DiagramPainter {
                 Way.of(sent) == Way.ANNOUNCEMENT ? Pen.ANNOUNCEMENT : Way.isReply(sent) ? Pen.REPLY : Pen.SOLID;
         double x = plot.x(arrow.from().x());
         double y = plot.y(arrow.from().lane());
-        if (arrow.to() == null) {
+        if (arrow.isLost()) {
             dim(arrow.from());
-            pen.arrow(
-                    x, y, plot.x(endX(arrow)), y + Math.signum(plot.y(arrow.toLane()) - y) * 20, 0, ink(sent), dashes);
+            pen.lost(x, y, plot.x(endX(arrow)), endY(arrow));
+        } else if (arrow.to() == null) {
+            dim(arrow.from());
+            pen.arrow(x, y, plot.x(endX(arrow)), endY(arrow), 0, ink(sent), dashes);
         } else {
             dim(arrow.to());
             pen.arrow(
@@ -383,9 +394,13 @@ final class DiagramPainter {
         String text = diagram.missingReceipt(arrow);
         double width = palette.width(text, false);
         double x = plot.x(endX(arrow));
+        if (arrow.isLost()) {
+            label(text, x + 8, endY(arrow) - side * 2, Palette.Ink.BAD, false);
+            return;
+        }
         // The sender's next message often leaves to the right, so the label prefers the left.
         for (double left : new double[] {x - width, x - 30, x}) {
-            if (label(text, left, y + side * 28, Palette.Ink.MUTED, false)) {
+            if (label(text, left, endY(arrow) + side * 8, Palette.Ink.MUTED, false)) {
                 return;
             }
         }

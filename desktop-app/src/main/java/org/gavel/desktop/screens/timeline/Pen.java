@@ -16,6 +16,7 @@ final class Pen {
 
     private static final double DOT_RADIUS = 3;
     private static final double HEAD = 7;
+    private static final double CROSS = 3.5;
     private static final double STROKE = 1.5;
     private static final double TOKEN_HEIGHT = 18;
 
@@ -55,6 +56,13 @@ final class Pen {
                 new double[] {tipX, baseX - dy * HEAD / 2, baseX + dy * HEAD / 2},
                 new double[] {tipY, baseY + dx * HEAD / 2, baseY - dx * HEAD / 2},
                 3);
+    }
+
+    /** Draws a message that ends in a cross. */
+    void lost(double x1, double y1, double x2, double y2) {
+        line(x1, y1, x2, y2, Palette.Ink.BAD, STROKE, REPLY);
+        line(x2 - CROSS, y2 - CROSS, x2 + CROSS, y2 + CROSS, Palette.Ink.BAD, 2);
+        line(x2 - CROSS, y2 + CROSS, x2 + CROSS, y2 - CROSS, Palette.Ink.BAD, 2);
     }
 
     void text(String text, double x, double y, Palette.Ink ink, boolean isBold) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.TracedDelivery;
 
 /**
  * A laid-out space-time diagram. Horizontal positions are in pixels at the default font size and zoom; vertical ones
@@ -46,7 +47,12 @@ record SpaceTimeDiagram(
      * @param token the ID on a token, or empty
      * @param isWinning true if the token carries the ID that won the election
      */
-    record Arrow(Mark from, Mark to, int toLane, String token, boolean isWinning) {}
+    record Arrow(Mark from, Mark to, int toLane, String token, boolean isWinning) {
+        /** Returns whether the sender knows that this message was lost. */
+        boolean isLost() {
+            return TracedDelivery.of(from.entry().event()).lost();
+        }
+    }
 
     /** The frame around a bid or an election. It reaches from the top down to its last lane. */
     record Box(Episode episode, double fromX, double toX, int lastLane, List<Column> columns) {}
@@ -87,6 +93,9 @@ record SpaceTimeDiagram(
 
     /** Returns the label of a message whose receipt was not traced. */
     String missingReceipt(Arrow arrow) {
+        if (arrow.isLost()) {
+            return "Lost";
+        }
         double x = arrow.from().x();
         boolean isDown = spans.stream()
                 .filter(span -> span.lane() == arrow.toLane() && span.state() == State.DOWN)

@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Examples:",
             "  gavel-node degrade 20",
+            "  gavel-node degrade 40 --bidders",
             "  gavel-node degrade 50 --delay 300ms --only amber,birch --for 30s"
         })
 public final class DegradeCommand extends ConsoleCommand {
@@ -41,6 +42,11 @@ public final class DegradeCommand extends ConsoleCommand {
             description = "nodes, or the IP addresses of whole machines, joined by commas (default: all)")
     String only;
 
+    @Option(
+            names = "--bidders",
+            description = "lose what auctioneers send to bidders instead, and slow the resends down")
+    boolean toBidders;
+
     @Mixin
     FaultDuration duration;
 
@@ -56,6 +62,9 @@ public final class DegradeCommand extends ConsoleCommand {
         if (delayMs != null && delayMs > InjectedFault.DELAY_MS_MAX) {
             throw CliException.usage("--delay must be at most 10s");
         }
+        if (delayMs != null && toBidders) {
+            throw CliException.usage("--bidders only loses datagrams; leave out --delay");
+        }
         return super.call();
     }
 
@@ -65,12 +74,20 @@ public final class DegradeCommand extends ConsoleCommand {
         if (hit.isEmpty()) {
             throw new RefusedException("no running node was named or found; 'status' shows the nodes");
         }
+        List<String> names = nodes.names(hit);
+        if (toBidders) {
+            inject(nodes, FaultPlans.lossToBidders(hit, percent, duration.ms));
+            out(
+                    new Result("lose-to-bidders", names, percent, null, duration.ms),
+                    percent + "% of the datagrams from " + (only == null ? "auctioneers" : NodeSummary.joinNames(names))
+                            + " to bidders are lost " + duration);
+            return;
+        }
         inject(
                 nodes,
                 delayMs == null
                         ? FaultPlans.loss(hit, percent, duration.ms)
                         : FaultPlans.delay(hit, percent, delayMs, duration.ms));
-        List<String> names = nodes.names(hit);
         out(
                 new Result(delayMs == null ? "lose" : "delay", names, percent, delayMs, duration.ms),
                 percent + "% of the datagrams to " + (only == null ? "all nodes" : NodeSummary.joinNames(names))

@@ -10,6 +10,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkCounters;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.monitor.DeliveryReport;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.replication.GroupReport;
 import org.gavel.protocol.replication.GroupStatus;
@@ -45,7 +46,7 @@ final class StatusDetails {
                 context.settings().heartbeatMs(),
                 elections,
                 link(context, current.view(), counters),
-                current.ring() == null ? null : log(current.ring().group(), health.report(), null),
+                current.ring() == null ? null : log(current.ring().group(), health.report(), null, null),
                 auction == null ? null : log(auction),
                 participants(auction),
                 doubts,
@@ -107,10 +108,12 @@ final class StatusDetails {
         return log(
                 auction.group(),
                 auction.reporter().group(node -> true),
-                auction.isAuctioneer() ? auction.auctioneerRole().endsInMs() : null);
+                auction.isAuctioneer() ? auction.auctioneerRole().endsInMs() : null,
+                auction.isAuctioneer() ? auction.auctioneerRole().deliveries() : null);
     }
 
-    private static NodeStatus.LogReport log(ReplicatedGroup group, GroupReport report, Long endsInMs) {
+    private static NodeStatus.LogReport log(
+            ReplicatedGroup group, GroupReport report, Long endsInMs, DeliveryReport deliveries) {
         GroupStatus s = group.status();
         List<NodeStatus.Holder> holders = s.holders().stream()
                 .map(h ->
@@ -123,7 +126,8 @@ final class StatusDetails {
                 holders,
                 endsInMs,
                 report.state() == GroupReport.State.FOLLOWING ? null : report.replicas(),
-                report.state());
+                report.state(),
+                deliveries);
     }
 
     private static String orEmpty(Uid uid) {

@@ -63,6 +63,8 @@ public final class StatusPublisher {
 
         this.links = links;
         faults = new FaultHandler(context, current, links, control, this::publishAtEndOfPass);
+        links.clients(peer -> auctions.all().stream()
+                .anyMatch(auction -> auction.auctioneerRole().serves(peer)));
     }
 
     FaultHandler faults() {
@@ -94,6 +96,13 @@ public final class StatusPublisher {
             watchers.publishGathered(this::snapshot);
         } else {
             publishAtEndOfPass();
+        }
+    }
+
+    /** Publishes a frequent kind of change with the next batch of events. */
+    public void progressed() {
+        if (!watchers.isEmpty()) {
+            watchers.publishGathered(this::snapshot);
         }
     }
 

@@ -1,13 +1,20 @@
 package org.gavel.node.server.auction;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.monitor.DeliveryReport;
 import org.gavel.protocol.multicast.TotalOrderMulticast;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.trace.TraceKind;
@@ -23,8 +30,8 @@ final class AttachedClients {
     private final AuctionReplica replica;
     private final ReplicatedGroup log;
 
-    /** The attached clients, under the names that they gave. */
-    private final Map<PeerId, NodeRef> attached = new LinkedHashMap<>();
+    private final DeliveryTrace trace;
+    private final Map<PeerId, AttachedClient> attached = new LinkedHashMap<>();
     /** The highest index that each attached client has acknowledged. */
     private final Map<PeerId, Long> deliveredUpTo = new LinkedHashMap<>();
     /**
@@ -41,6 +48,7 @@ final class AttachedClients {
         this.node = node;
         this.replica = replica;
         log = replica.log();
+        trace = new DeliveryTrace(context, replica, this::isCrowd, node::onDeliveriesChanged);
     }
 
     void start() {
@@ -48,7 +56,7 @@ final class AttachedClients {
     }
 
     void stop() {
-        for (NodeRef client : attached.values()) {
+        for (NodeRef client : all()) {
             detach(
                     client,
                     DetachReason.NOT_AUCTIONEER,
@@ -61,12 +69,46 @@ final class AttachedClients {
     }
 
     Collection<NodeRef> all() {
-        return attached.values();
+        return attached.values().stream().map(AttachedClient::ref).toList();
     }
 
     /** Returns the client under the name that it gave, or null if it is not attached. */
     NodeRef find(PeerId peer) {
-        return attached.get(peer);
+        AttachedClient client = attached.get(peer);
+        return client == null ? null : client.ref();
+    }
+
+    private boolean isCrowd() {
+        return attached.size() > DeliveryReport.CLIENTS_MAX;
+    }
+
+    /** Describes a few clients. Web nodes and bidders come before those who only watch. */
+    DeliveryReport report() {
+        Set<AttachedClient> chosen = attached.values().stream()
+                .sorted(Comparator.comparing(this::part))
+                .limit(DeliveryReport.CLIENTS_MAX)
+                .collect(Collectors.toSet());
+        return new DeliveryReport(
+                attached.values().stream()
+                        .filter(chosen::contains)
+                        .map(client -> client.report(part(client)))
+                        .toList(),
+                attached.size() - chosen.size());
+    }
+
+    private DeliveryReport.Part part(AttachedClient client) {
+        if (client.isWebNode()) {
+            return DeliveryReport.Part.WEB_NODE;
+        }
+        return replica.state().participant(client.bidder()).isPresent()
+                ? DeliveryReport.Part.BIDDER
+                : DeliveryReport.Part.WATCHER;
+    }
+
+    /** Counts the phones behind a web node. */
+    void onSubmitted(NodeRef sender, Message.Submit submit) {
+        RelayedBid.in(submit.bytes()).ifPresent(bid -> Optional.ofNullable(attached.get(sender.peer()))
+                .ifPresent(client -> client.onGuest(bid.guest())));
     }
 
     int participants() {
@@ -95,17 +137,27 @@ final class AttachedClients {
         boolean resumes = from > 0 && from >= log.firstIndex() && from <= applied + 1;
         long next = resumes ? from : applied + 1;
         String snapshot = resumes ? "" : replica.state().snapshot().toJson();
-        if (!send(client, new AuctionMessage.Attached(replica.auctionId(), context.self(), next, snapshot))) {
+        AttachedClient served =
+                Objects.requireNonNullElseGet(attached.get(client.peer()), () -> new AttachedClient(trace));
+        Message answer = new AuctionMessage.Attached(replica.auctionId(), context.self(), next, snapshot);
+        if (!context.links().send(client, replica.number(), answer, served)) {
             return; // The send window is full. The client will ask again.
         }
-        attached.put(
-                client.peer(),
-                new NodeRef(client.uid(), client.incarnation(), client.address(), attach.name(), client.process()));
+        served.onAttach(client, attach);
+        attached.put(client.peer(), served);
         if (replica.isPaused()) {
             send(client, pausedNotice.get());
         }
-        delivery.attach(client, next);
+        delivery.attach(client, next, served);
         deliver();
+        onCameOrWent();
+    }
+
+    /** The size of a crowd can wait for the next heartbeat. */
+    private void onCameOrWent() {
+        if (!isCrowd()) {
+            node.onDeliveriesChanged();
+        }
     }
 
     void deliver() {
@@ -136,6 +188,7 @@ final class AttachedClients {
     void onPeerGone(PeerId peer) {
         if (attached.remove(peer) != null) {
             delivery.detach(peer);
+            onCameOrWent();
         }
         deliveredUpTo.remove(peer);
     }
@@ -151,7 +204,7 @@ final class AttachedClients {
 
     void requestTurnedAwayCommands() {
         turnedAway.keySet().retainAll(attached.keySet());
-        turnedAway.entrySet().removeIf(request -> send(attached.get(request.getKey()), request.getValue()));
+        turnedAway.entrySet().removeIf(request -> send(find(request.getKey()), request.getValue()));
     }
 
     private void onTooSlow(NodeRef client) {

@@ -9,6 +9,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.monitor.DeliveryReport;
 import org.gavel.protocol.replication.LazyOutcome;
 import org.gavel.protocol.replication.SubmitResult;
 import org.gavel.protocol.trace.TraceKind;
@@ -109,13 +110,22 @@ public final class Auctioneer {
             closer.stop();
             reports.stop();
             clients.stop();
-            trace.clear();
         }
     }
 
     /** Returns the number of clients to which this node delivers the log. */
     public int participants() {
         return clients.participants();
+    }
+
+    /** Returns whether this node delivers the log to this client. */
+    public boolean serves(PeerId client) {
+        return clients.find(client) != null;
+    }
+
+    /** Returns how far the log has reached those clients. */
+    public DeliveryReport deliveries() {
+        return clients.report();
     }
 
     /** Returns the number of clients whose acknowledgements are being tracked. */
@@ -169,6 +179,7 @@ public final class Auctioneer {
         }
         SubmitResult result =
                 commands.submit(new CurrencyCheck(replica, node).checked(access.screened(submit)), clock.nowMs());
+        clients.onSubmitted(client, submit);
         trace.onSubmitted(client, submit, result);
         switch (result.kind()) {
             case APPENDED, QUEUED, DUPLICATE_PENDING -> {}
@@ -215,7 +226,6 @@ public final class Auctioneer {
             return;
         }
         trace.onCommitted(entry, outcome.json());
-        trace.onDelivered(entry);
         if (entry.kind() != LogEntry.Kind.COMMAND) {
             replacement.reconfigureIfNeeded();
             reports.reportVotersIfChanged();

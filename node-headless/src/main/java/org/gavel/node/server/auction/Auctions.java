@@ -22,7 +22,6 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.membership.Membership;
 import org.gavel.protocol.messages.AuctionMessage;
-import org.gavel.protocol.messages.AuctionMessageType;
 import org.gavel.protocol.replication.Configuration;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Acceptor;
@@ -30,7 +29,6 @@ import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
-import org.gavel.protocol.wire.MessageType;
 
 /**
  * The auctions that this node serves. It accepts assignments, and leaves a group that no longer needs it. Outside a hosted event, a node serves one auction at a time, and
@@ -66,6 +64,9 @@ public final class Auctions {
         boolean isReplaced();
 
         void onChanged();
+
+        /** A client has come or gone, or a traced entry is on its way to one. Only watchers care. */
+        void onDeliveriesChanged();
 
         /** This node has a copy of an auction from now on. */
         void onCopy(AuctionGroup auction);

@@ -1,14 +1,11 @@
 package org.gavel.node.server.auction;
 
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.RelayedBid;
 import org.gavel.protocol.auction.Standing;
 import org.gavel.protocol.context.NodeContext;
-import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
@@ -24,15 +21,11 @@ import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
 
 /**
- * Traces the first and last step of a bid: its arrival from the client and its delivery back (protocol.md section 11).
- * The auctioneer does this because clients send no trace events. Only entries chosen by {@link Sampling} are traced.
+ * Traces the arrival of a bid from its client, and its commit (protocol.md section 11). The auctioneer does this
+ * because clients send no trace events. Only entries chosen by {@link Sampling} are traced.
  */
 final class BidTrace {
-    /** The most uncommitted commands whose clients are remembered. */
-    private static final int IN_FLIGHT_MAX = 64;
-
     private static final int SUBMIT = 9;
-    private static final int DELIVERED = 10;
     private static final int CODE_BITS = 4;
 
     /** A client, and the name of the person for whom it sent a command. */
@@ -43,8 +36,6 @@ final class BidTrace {
     private final ReplicatedGroup log;
     /** Finds an attached client under the name that it gave, or returns null. */
     private final Function<PeerId, NodeRef> attachedClient;
-    /** The client of each traced command, by log index. The oldest is dropped when the map is full. */
-    private final Map<Long, Sender> inFlight = BoundedCollections.map(IN_FLIGHT_MAX);
 
     BidTrace(NodeContext context, AuctionReplica replica, Function<PeerId, NodeRef> attachedClient) {
         this.context = context;
@@ -56,14 +47,14 @@ final class BidTrace {
     void onSubmitted(NodeRef client, Message.Submit submit, SubmitResult result) {
         if (!context.host().tracingMessages()
                 || result.kind() != SubmitResult.Kind.APPENDED
-                || !isSampled(result.index())) {
+                || !Sampling.tells(log, result.index())) {
             return;
         }
         // If other commands of the session are in flight, it is unknown what the client had seen when it sent this one.
         // The event then has no matching send at the client.
         boolean alone = submit.lowestUnanswered() == submit.sequence();
-        Sender sender = new Sender(client, guestName(submit.bytes()).orElseGet(() -> name(client)));
-        inFlight.put(result.index(), sender);
+        Sender sender = new Sender(
+                client, RelayedBid.in(submit.bytes()).map(RelayedBid::name).orElseGet(() -> name(client)));
         emit(
                 "replication",
                 TraceKind.SUBMIT_RECEIVED,
@@ -76,7 +67,7 @@ final class BidTrace {
 
     /** Traces an entry that has been applied here, with the bid that it holds and the resulting price. */
     void onCommitted(LogEntry entry, byte[] outcome) {
-        if (context.host().tracingMessages() && isSampled(entry.index())) {
+        if (context.host().tracingMessages() && Sampling.tells(log, entry.index())) {
             Standing standing = replica.state().standing();
             TracedCommit committed = new TracedCommit(
                     bid(entry, outcome),
@@ -97,24 +88,6 @@ final class BidTrace {
         }
     }
 
-    void onDelivered(LogEntry entry) {
-        Sender sender = inFlight.isEmpty() ? null : inFlight.remove(entry.index());
-        if (sender != null && attachedClient.apply(sender.client().peer()) != null) {
-            emit(
-                    "multicast",
-                    TraceKind.DELIVERED_SENT,
-                    "delivers entry " + entry.index() + " to " + sender.name(),
-                    entry.client(),
-                    sender,
-                    entry.index() << CODE_BITS | DELIVERED,
-                    entry.index());
-        }
-    }
-
-    void clear() {
-        inFlight.clear();
-    }
-
     /** Returns the bid in an entry, or null if it holds none. */
     private static TracedCommit.Bid bid(LogEntry entry, byte[] json) {
         if (entry.kind() != LogEntry.Kind.COMMAND) {
@@ -128,26 +101,6 @@ final class BidTrace {
         } catch (MalformedException e) {
             // A trace only describes, so it must not stop the auctioneer.
             return null;
-        }
-    }
-
-    private boolean isSampled(long index) {
-        return index > log.firstIndex()
-                && index <= log.lastIndex()
-                && Sampling.tells(
-                        log.entry(index - 1).timeMs(),
-                        log.entry(index).timeMs(),
-                        log.entry(index).sequence());
-    }
-
-    /** Returns the guest's name if a web node has relayed the command from a phone. */
-    private static Optional<String> guestName(byte[] command) {
-        try {
-            return RelayedBid.isRelayed(command, 0)
-                    ? Optional.of(RelayedBid.parse(command).name())
-                    : Optional.empty();
-        } catch (MalformedException e) {
-            return Optional.empty(); // The auction rejects the command.
         }
     }
 

@@ -3,6 +3,7 @@ package org.gavel.protocol.auction;
 import com.google.gson.JsonObject;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import org.gavel.protocol.auction.codec.JsonBytes;
 import org.gavel.protocol.identity.Sha256;
 import org.gavel.protocol.identity.Uid;
@@ -40,6 +41,15 @@ public record RelayedBid(
     public static boolean isRelayed(byte[] bytes, int start) {
         int end = start + PREFIX.length;
         return bytes.length > end && JsonBytes.startsWith(bytes, start, PREFIX);
+    }
+
+    /** Returns the relayed bid that a command holds. A malformed one, which the auction rejects, counts as none. */
+    public static Optional<RelayedBid> in(byte[] command) {
+        try {
+            return isRelayed(command, 0) ? Optional.of(parse(command)) : Optional.empty();
+        } catch (MalformedException e) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the command as it stands in the log. */

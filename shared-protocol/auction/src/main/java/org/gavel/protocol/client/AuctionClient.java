@@ -36,6 +36,7 @@ import org.gavel.protocol.client.requests.WebCalls;
 import org.gavel.protocol.client.requests.WebDirectoryReader;
 import org.gavel.protocol.client.session.AuctionSession;
 import org.gavel.protocol.client.session.ClientContext;
+import org.gavel.protocol.client.session.HeldBack;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
@@ -132,6 +133,18 @@ public final class AuctionClient {
     /** Sets who is warned when two clusters answer under this client's cluster name (once). */
     public void onWarning(Consumer<String> listener) {
         calls.warning().listen(listener);
+    }
+
+    /** Names the one listener for the entries that arrive behind a gap. */
+    public void onHeldBack(Consumer<HeldBack> listener) {
+        context.links().observeHoldBack((envelope, isWaiting) -> {
+            if (envelope.message() instanceof Message.Delivered batch) {
+                // The count comes from the network, and no entry is shorter than a byte.
+                for (int i = 0; i < Math.min(batch.count(), batch.bytes().length); i++) {
+                    listener.accept(new HeldBack(self.uid(), envelope.group(), batch.firstIndex() + i, isWaiting));
+                }
+            }
+        });
     }
 
     private String warning() {

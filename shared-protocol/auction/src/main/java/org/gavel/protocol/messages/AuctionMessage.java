@@ -101,8 +101,8 @@ public sealed interface AuctionMessage extends Message.OfApplication {
         @Override public CrowdReply withBytes(byte[] b) { return new CrowdReply(requestId, b); }
     }
 
-    /** Opens (or reopens, after a crash) the stream of one participant from the first index it has not seen; 0: send a snapshot. */
-    record Attach(String auctionId, Uid client, String name, long fromIndex) implements AuctionMessage { }
+    /** Opens (or reopens, after a crash) the stream of one participant from the first index it has not seen; 0: send a snapshot. A relay bids for phones. */
+    record Attach(String auctionId, Uid client, String name, long fromIndex, boolean isRelay) implements AuctionMessage { }
 
     /**
      * The stream starts: entries from {@code nextIndex} on follow. {@code snapshot}: JSON of the auction's state at nextIndex - 1,

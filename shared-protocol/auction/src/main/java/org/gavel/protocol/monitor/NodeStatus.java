@@ -144,9 +144,9 @@ public record NodeStatus(String uid, String name, String address, long incarnati
      * @param endsInMs the time left by an auctioneer's own clock, while its auction runs; otherwise null
      * @param replicas null on a follower that has a leader, because the leader's table says more
      * @param state the node's part in the group; null in a recording from before version 0.7
+     * @param deliveries the clients of an auctioneer; null on other nodes, and in a recording from before version 0.11
      */
-    public record LogReport(long promisedEpoch, long firstIndex, String leader, List<Holder> holders, Long endsInMs, Replicas replicas, GroupReport.State state) {
- }
+    public record LogReport(long promisedEpoch, long firstIndex, String leader, List<Holder> holders, Long endsInMs, Replicas replicas, GroupReport.State state, DeliveryReport deliveries) { }
 
     /** @param heldIndex -1 while unknown; {@code lag} in entries */
     public record Holder(String uid, boolean acceptor, boolean up, long heldIndex, long lag) { }

@@ -84,7 +84,18 @@ final class ReportFields {
                 || isIdOrEmpty(log.leader())
                         && log.holders() != null
                         && each(log.holders(), holder -> isId(holder.uid()))
-                        && (log.replicas() == null || areValid(log.replicas()));
+                        && (log.replicas() == null || areValid(log.replicas()))
+                        && (log.deliveries() == null || areValid(log.deliveries()));
+    }
+
+    private static boolean areValid(DeliveryReport deliveries) {
+        return deliveries.clients() != null
+                && each(
+                        deliveries.clients(),
+                        client ->
+                                Stream.of(client.uid(), client.bidder(), client.name(), client.part(), client.resent())
+                                                .allMatch(Objects::nonNull)
+                                        && each(client.resent(), index -> true));
     }
 
     private static boolean areValid(Replicas table) {

@@ -3,6 +3,7 @@ package org.gavel.protocol.link;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
@@ -23,6 +24,9 @@ final class Impairment {
     private boolean any;
     private boolean isolated;
     private int lostPercent;
+    private Predicate<PeerId> isClient = peer -> false;
+    private int lostToClientsPercent;
+    private long clientResendMs;
     private int delayedPercent;
     private long delayMs;
     private int delayed;
@@ -37,6 +41,7 @@ final class Impairment {
         any = !faults.isEmpty();
         isolated = false;
         lostPercent = 0;
+        lostToClientsPercent = 0;
         delayedPercent = 0;
         unheard.clear();
         unreached.clear();
@@ -53,6 +58,10 @@ final class Impairment {
             case MUTE -> unreached.addAll(fault.peers());
             case DEAF -> unheard.addAll(fault.peers());
             case LOSE -> lostPercent = fault.percent();
+            case LOSE_TO_CLIENTS -> {
+                lostToClientsPercent = fault.percent();
+                clientResendMs = fault.delayMs();
+            }
             case DELAY -> {
                 delayedPercent = fault.percent();
                 delayMs = fault.delayMs();
@@ -69,7 +78,23 @@ final class Impairment {
 
     /** Returns whether a datagram for this receiver is dropped. */
     boolean dropsTo(PeerId receiver) {
-        return concerns(receiver) && count(isolated || unreached.contains(receiver.uid()));
+        return concerns(receiver)
+                && count(isolated
+                        || unreached.contains(receiver.uid())
+                        || losesTo(receiver) && chance(lostToClientsPercent));
+    }
+
+    /** Returns how long a resend to this peer waits at least, so that people can watch the gap. */
+    long resendPauseMs(PeerId receiver) {
+        return losesTo(receiver) ? clientResendMs : 0;
+    }
+
+    private boolean losesTo(PeerId receiver) {
+        return lostToClientsPercent > 0 && isClient.test(receiver);
+    }
+
+    void clients(Predicate<PeerId> test) {
+        isClient = test;
     }
 
     /** Returns whether a datagram from this sender is dropped. */

@@ -39,6 +39,8 @@ final class Inlet {
     private Address relay;
     /** The sender's key if the current datagram was relayed or delayed, so that the host does not know it. Otherwise it is null. */
     private String knownKey;
+    /** This is null unless somebody has asked, because an early datagram is decoded only for it. */
+    private HoldBackObserver holdBack;
 
     Inlet(LinkLayer layer, Host host, PeerId self, long cluster, LinkListener listener, LinkSettings settings, Tally tally, Outlet outlet,
           Detours detours) {
@@ -243,10 +245,11 @@ final class Inlet {
             case DELIVER -> {
                 deliver(receive.joiner, from, header, bytes, length);
                 for (ReceiveHalf.Early early = receive.takeEarly(); early != null; early = receive.takeEarly()) {
+                    reportHeldBack(early.header(), early.bytes(), early.bytes().length, false);
                     deliver(receive.joiner, from, early.header(), early.bytes(), early.bytes().length);
                 }
             }
-            case KEPT -> { }
+            case KEPT -> reportHeldBack(header, bytes, length, true);
             case DUPLICATE -> tally.duplicates++;
             case BEYOND -> tally.beyondWindow++;
             case STALE -> tally.stale++;
@@ -254,6 +257,23 @@ final class Inlet {
             default -> throw new IllegalStateException("unhandled result of the datagram check");
         }
         planAcknowledgement(link);
+    }
+
+    void observeHoldBack(HoldBackObserver observer) {
+        holdBack = observer;
+    }
+
+    private void reportHeldBack(DatagramHeader header, byte[] bytes, int length, boolean isWaiting) {
+        if (holdBack == null || header.has(DatagramHeader.FRAGMENT)) {
+            return;
+        }
+        try {
+            for (int at = DatagramHeader.BYTES; at < length; at += 2 + DatagramCodec.shortAt(bytes, at)) {
+                holdBack.onHeldBack(codec.decode(bytes, at + 2, DatagramCodec.shortAt(bytes, at)), isWaiting);
+            }
+        } catch (MalformedException e) {
+            return; // It is counted when its turn comes.
+        }
     }
 
     private void onAnnouncement(Link link, Address from, DatagramHeader header) {

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Predicate;
 import org.gavel.protocol.host.DatagramReceiver;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.Address;
@@ -90,6 +91,11 @@ public final class LinkLayer implements Links, DatagramReceiver {
         impairment.set(faults);
     }
 
+    /** Says which peers are clients, for {@link InjectedFault.Kind#LOSE_TO_CLIENTS}. */
+    public void clients(Predicate<PeerId> isClient) {
+        impairment.clients(isClient);
+    }
+
     public boolean isIsolated() {
         return impairment.isIsolated();
     }
@@ -102,6 +108,11 @@ public final class LinkLayer implements Links, DatagramReceiver {
 
     @Override
     public boolean send(NodeRef to, long group, Message message) {
+        return send(to, group, message, SendObserver.NONE);
+    }
+
+    @Override
+    public boolean send(NodeRef to, long group, Message message, SendObserver observer) {
         if (to.sameStart(self)) {
             return sendToSelf(group, message);
         }
@@ -129,7 +140,9 @@ public final class LinkLayer implements Links, DatagramReceiver {
             return full(link);
         }
         int datagramBytesMax = host.staysHere(link.address()) ? DatagramCodec.LOCAL_DATAGRAM_BYTES_MAX : DatagramCodec.DATAGRAM_BYTES_MAX;
-        link.send.add(new Outgoing(group, message, frame, datagramBytesMax), host.nowMs());
+        Outgoing outgoing = new Outgoing(group, message, frame, datagramBytesMax);
+        outgoing.observer = observer;
+        link.send.add(outgoing, host.nowMs());
         markDirty(link);
         return true;
     }
@@ -288,7 +301,7 @@ public final class LinkLayer implements Links, DatagramReceiver {
         }
         boolean overdue = false;
         if (Math.min(link.send.resendAtMs(), link.send.announceAtMs()) <= now) {
-            link.send.pauseMs = listener.repeatPauseMs(link.peer); // This may put both off.
+            link.send.pauseMs = Math.max(listener.repeatPauseMs(link.peer), impairment.resendPauseMs(link.peer)); // This may put both off.
             link.send.forgiveLateTimer(now);
         }
         if (link.send.resendAtMs() <= now) {
@@ -369,6 +382,11 @@ public final class LinkLayer implements Links, DatagramReceiver {
     @Override
     public void onDatagram(Address from, byte[] bytes, int length) {
         inlet.onDatagram(from, bytes, length);
+    }
+
+    @Override
+    public void observeHoldBack(HoldBackObserver observer) {
+        inlet.observeHoldBack(observer);
     }
 
     @Override

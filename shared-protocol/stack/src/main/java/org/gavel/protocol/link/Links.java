@@ -24,6 +24,14 @@ public interface Links {
      */
     boolean send(NodeRef to, long group, Message message);
 
+    /** Does the same, and tells the observer of each transmission and of the acknowledgement. A stand-in without a network tells nothing. */
+    default boolean send(NodeRef to, long group, Message message, SendObserver observer) {
+        return send(to, group, message);
+    }
+
+    /** Names the one observer of the messages that arrive behind a gap. */
+    default void observeHoldBack(HoldBackObserver observer) { }
+
     /** Messages that could still be queued to this peer. */
     int room(NodeRef to);
 

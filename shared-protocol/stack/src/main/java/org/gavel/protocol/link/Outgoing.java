@@ -9,6 +9,9 @@ final class Outgoing {
     final long group;
     final Message message;
     final byte[] frame;
+    SendObserver observer = SendObserver.NONE;
+    /** How often it has left; each resend of a fragment counts. */
+    int attempts;
     /** Bytes that a datagram with this message has behind its header at most. */
     final int room;
     /** Bytes of it that have been put into datagrams. */

@@ -49,7 +49,7 @@ final class Outlet {
             tally.resent++;
         }
         link.send.sent(unit, host.nowMs(), host.nowNs());
-        send(link.address(), relay, length);
+        unit.reportSent(!send(link.address(), relay, length));
     }
 
     void ack(Link link) {
@@ -138,9 +138,10 @@ final class Outlet {
         }
     }
 
-    private void send(Address to, Address relay, int length) {
+    /** Returns false if the datagram is dropped here. */
+    private boolean send(Address to, Address relay, int length) {
         if (closed || impairment.dropsTo(addressee)) {
-            return;
+            return false;
         }
         if (!host.isSealed()) {
             DatagramCodec.protect(buffer, length);
@@ -151,7 +152,7 @@ final class Outlet {
             if (detours.isInUse(to, relay)) {
                 along(relay, null, request); // A detour has two chances to lose a datagram.
             }
-            return;
+            return true;
         }
         tally.sent++;
         if (to == null) {
@@ -159,5 +160,6 @@ final class Outlet {
         } else {
             host.send(to, buffer, length);
         }
+        return true;
     }
 }

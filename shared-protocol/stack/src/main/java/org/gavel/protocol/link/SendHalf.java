@@ -299,7 +299,8 @@ final class SendHalf {
             lowest++;
         }
         while (!outstanding.isEmpty() && outstanding.peek().unacknowledged == 0) {
-            outstanding.remove();
+            Outgoing delivered = outstanding.remove();
+            delivered.observer.onAcknowledged(delivered.message);
         }
         resendBaseMs = nowMs;
         pauseMs = 0;

@@ -47,6 +47,16 @@ final class SendUnit {
         return fragment;
     }
 
+    /** Tells the observers that this datagram has left. A fragmented message leaves with its first fragment. */
+    void reportSent(boolean isDropped) {
+        if (transmissions > 1 || fragmentOffset == 0) {
+            for (int i = 0; i < messages.size(); i++) {
+                Outgoing sent = messages.get(i);
+                sent.observer.onSent(sent.message, ++sent.attempts, isDropped);
+            }
+        }
+    }
+
     /** Of the messages, or the fragment, that it carries. */
     int bytes() {
         return fragment ? fragmentLength : messageBytes;

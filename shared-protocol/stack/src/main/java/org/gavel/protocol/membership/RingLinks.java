@@ -4,6 +4,7 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.link.SendObserver;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -28,6 +29,11 @@ final class RingLinks implements Links {
     @Override
     public boolean send(NodeRef to, long group, Message message) {
         return links.send(to, onTheWire(group), message);
+    }
+
+    @Override
+    public boolean send(NodeRef to, long group, Message message, SendObserver observer) {
+        return links.send(to, onTheWire(group), message, observer);
     }
 
     @Override

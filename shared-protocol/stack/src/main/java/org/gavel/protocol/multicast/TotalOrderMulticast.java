@@ -8,6 +8,7 @@ import java.util.Map;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.link.SendObserver;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.Message;
 
@@ -37,13 +38,15 @@ public final class TotalOrderMulticast {
 
     private static final class Cursor {
         final NodeRef participant;
+        final SendObserver observer;
         long next;
         /** It has been level with the log since it was attached; from then on it has to keep up. */
         boolean live;
 
-        Cursor(NodeRef participant, long next) {
+        Cursor(NodeRef participant, long next, SendObserver observer) {
             this.participant = participant;
             this.next = next;
+            this.observer = observer;
         }
     }
 
@@ -77,11 +80,16 @@ public final class TotalOrderMulticast {
      * @return false if there are too many participants
      */
     public boolean attach(NodeRef participant, long nextIndex) {
+        return attach(participant, nextIndex, SendObserver.NONE);
+    }
+
+    /** Does the same, and tells the observer what becomes of each message to that participant. */
+    public boolean attach(NodeRef participant, long nextIndex, SendObserver observer) {
         if (cursors.size() >= settings.participantsMax() && !cursors.containsKey(participant.peer())) {
             return false;
         }
         cursors.remove(participant.peer());
-        cursors.put(participant.peer(), new Cursor(participant, nextIndex));
+        cursors.put(participant.peer(), new Cursor(participant, nextIndex, observer));
         return true;
     }
 
@@ -128,7 +136,7 @@ public final class TotalOrderMulticast {
         }
         while (cursor.next <= committed) {
             Message.Delivered batch = built.computeIfAbsent(cursor.next, first -> build(first, committed));
-            if (!links.send(cursor.participant, group, batch)) {
+            if (!links.send(cursor.participant, group, batch, cursor.observer)) {
                 // One that catches up fills its window by right and goes on in onRoom; one that was level is too slow.
                 if (cursor.live) {
                     cursors.remove(cursor.participant.peer());

@@ -25,6 +25,12 @@ public final class Sampling {
         return beforeMs / PERIOD_MS != atMs / PERIOD_MS || sequence > 0 && sequence <= OPENING_COMMANDS;
     }
 
+    /** Returns whether this entry of a group's log is traced. One that is no longer kept, or whose predecessor is not, is not. */
+    public static boolean tells(ReplicatedGroup log, long index) {
+        return index > log.firstIndex() && index <= log.lastIndex()
+            && tells(log.entry(index - 1).timeMs(), log.entry(index).timeMs(), log.entry(index).sequence());
+    }
+
     static boolean tells(ReplicaLog log, long index) {
         return index > log.base() && index <= log.last()
             && tells(log.timeAt(index - 1), log.timeAt(index), log.entry(index).sequence());

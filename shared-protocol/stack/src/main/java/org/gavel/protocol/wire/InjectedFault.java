@@ -10,8 +10,8 @@ import org.gavel.protocol.text.Plurals;
  *
  * @param forMs how long it lasts from now; 0 unless its kind {@linkplain Kind#lasts lasts}
  * @param peers the nodes on the other sides of a partition
- * @param percent the share of the incoming datagrams that is lost or delayed
- * @param delayMs how late those datagrams are
+ * @param percent the share of the datagrams that is lost or delayed
+ * @param delayMs how late those datagrams, or their resends, are
  * @param by the name that the user has given, which nobody has verified; empty if there is none
  */
 public record InjectedFault(Kind kind, long forMs, List<Uid> peers, int percent, long delayMs, String by) {
@@ -38,6 +38,11 @@ public record InjectedFault(Kind kind, long forMs, List<Uid> peers, int percent,
         /** The peers' datagrams do not arrive, but the node's reach them. */
         DEAF,
         LOSE,
+        /**
+         * Some datagrams to the clients of the node's multicast are lost, and it waits for the delay before each
+         * resend.
+         */
+        LOSE_TO_CLIENTS,
         DELAY,
         /** All faults of the node end. */
         HEAL;
@@ -96,6 +101,7 @@ public record InjectedFault(Kind kind, long forMs, List<Uid> peers, int percent,
             case MUTE -> "cannot send to " + others;
             case DEAF -> "cannot receive from " + others;
             case LOSE -> "loses " + percent + "% of the datagrams to it";
+            case LOSE_TO_CLIENTS -> "loses " + percent + "% of its datagrams to bidders";
             case DELAY -> "receives " + percent + "% of its datagrams " + delayMs + " ms late";
             case HEAL -> "is healed";
         };

@@ -13,6 +13,11 @@ import org.gavel.protocol.wire.InjectedFault.Kind;
  * restart of either.
  */
 public final class FaultPlans {
+    /**
+     * A resend normally follows within 30 ms, which is too soon for a second bid to overtake it, or for anybody to see.
+     */
+    public static final long VISIBLE_RESEND_MS = 500;
+
     private FaultPlans() {}
 
     /** Gives each node the same fault. */
@@ -45,6 +50,11 @@ public final class FaultPlans {
     /** Loses a share of the datagrams to these nodes. */
     public static Map<Uid, InjectedFault> loss(Collection<Uid> nodes, int percent, long forMs) {
         return each(nodes, new InjectedFault(Kind.LOSE, forMs, List.of(), percent, 0, ""));
+    }
+
+    /** Loses a share of the datagrams that these nodes send to bidders, whenever they are auctioneers. */
+    public static Map<Uid, InjectedFault> lossToBidders(Collection<Uid> nodes, int percent, long forMs) {
+        return each(nodes, new InjectedFault(Kind.LOSE_TO_CLIENTS, forMs, List.of(), percent, VISIBLE_RESEND_MS, ""));
     }
 
     /** Delays a share of the datagrams to these nodes. */

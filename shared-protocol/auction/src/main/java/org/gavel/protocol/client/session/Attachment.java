@@ -65,6 +65,9 @@ public final class Attachment {
         /** From where to ask for the stream: the same, or 0 for a snapshot. */
         long attachFrom();
 
+        /** Returns true if it bids for guests. */
+        boolean isRelay();
+
         /** The active is probably gone; a successor is being looked for. */
         void onLooking(String why);
 
@@ -340,7 +343,7 @@ public final class Attachment {
         timers.set(Timer.ATTACH, ATTACH_MS);
         lookup.stop();
         context.links().send(active, group,
-                new AuctionMessage.Attach(auctionId, context.settings().bidder(), context.settings().name(), owner.attachFrom()));
+                new AuctionMessage.Attach(auctionId, context.settings().bidder(), context.settings().name(), owner.attachFrom(), owner.isRelay()));
     }
 
     void becomeAttached(NodeRef by, long itsGroup) {

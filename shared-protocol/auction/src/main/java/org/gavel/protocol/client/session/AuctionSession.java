@@ -103,6 +103,11 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
         return audience.isUntold() || needsSnapshot() ? 0 : stream.nextIndex();
     }
 
+    @Override
+    public boolean isRelay() {
+        return observer != SessionObserver.NONE;
+    }
+
     // ---------------------------------------------------------------- calls
 
     /** Whoever leaves, perhaps by another program, while something is unanswered, and wants more of the auction, goes on in the same session. */
