@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.cluster;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import javafx.fxml.FXML;
 import javafx.scene.Node;
@@ -30,7 +31,7 @@ final class EmptyState {
     private final Node root;
     private ClusterFeed shownFeed;
     private EmptyModel shown;
-    private List<String> others = List.of();
+    private Optional<List<String>> answered = Optional.empty();
     private long searchedAtNs;
 
     @FXML
@@ -53,7 +54,6 @@ final class EmptyState {
 
     EmptyState(Desk desk, NodeActions actions) {
         this.desk = desk;
-        searchedAtNs = desk.clock().elapsedNs() - SEARCH_PERIOD_NS;
         root = Fxml.load(this, "empty.fxml");
         startNode.setOnAction(event -> actions.addNode(Uid.NOBODY));
     }
@@ -63,33 +63,40 @@ final class EmptyState {
     }
 
     void refresh() {
-        EmptyModel model = new EmptyModel(desk.feed().mode(), desk.feed().nodesOfItsOwn(), desk.settings(), others);
+        if (desk.feed() != shownFeed) {
+            shownFeed = desk.feed();
+            shown = null;
+            answered = Optional.empty();
+            searchedAtNs = desk.clock().elapsedNs() - SEARCH_PERIOD_NS;
+        }
+        EmptyModel model = new EmptyModel(desk.feed().mode(), desk.feed().nodesOfItsOwn(), desk.settings(), answered);
         if (model.isSearching()
                 && Visibility.isVisible(root)
                 && desk.clock().elapsedNs() - searchedAtNs >= SEARCH_PERIOD_NS) {
             search(model.settings());
         }
-        if (model.equals(shown) && desk.feed() == shownFeed) {
+        if (model.equals(shown)) {
             return;
         }
         shown = model;
-        shownFeed = desk.feed();
         title.setText(model.title());
         explanation.setText(model.explanation());
         command.setText(model.command());
-        Visibility.show(model.isSearching(), ways);
+        Visibility.show(model.isMissing(), ways);
         Visibility.show(!desk.readOnly() && desk.feed().nodes().whyNoStart().isEmpty(), startNode);
         demo.setDisable(desk.readOnly());
     }
 
     private void search(FeedSettings settings) {
         searchedAtNs = desk.clock().elapsedNs();
+        ClusterFeed asking = shownFeed;
         desk.feeds().search(settings.bind(), settings).thenAccept(found -> {
-            others = found.stream()
-                    .map(cluster -> cluster.listing().name())
-                    .filter(name -> !name.equals(settings.cluster()))
-                    .distinct()
-                    .toList();
+            if (asking == shownFeed) {
+                answered = Optional.of(found.stream()
+                        .map(cluster -> cluster.listing().name())
+                        .distinct()
+                        .toList());
+            }
         });
     }
 

@@ -321,7 +321,7 @@ class ClusterScreenTest {
         open(new FakeFeed(), TestWindow.preferences(), false, 0);
         Node empty = window.find(Ids.Cluster.EMPTY, Node.class);
         assertThat(TestWindow.call(empty::isVisible)).isTrue();
-        assertThat(robot.lookup("No cluster named “test” was found").tryQuery()).isPresent();
+        TestWindow.await("the search has ended", () -> robot.lookup("No cluster named “test” was found").tryQuery().isPresent());
         for (String id : List.of(Ids.Cluster.START_DEMO, Ids.Cluster.SIMULATE, Ids.Cluster.CHANGE_PORT, Ids.Cluster.COPY_COMMAND)) {
             assertThat(window.find(id, Button.class).isDisabled()).as(id).isFalse();
         }
