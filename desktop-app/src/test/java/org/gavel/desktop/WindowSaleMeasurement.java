@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.LocalNodes;
 import org.gavel.desktop.testing.OwnProcess;
 import org.gavel.node.client.GavelClient;
@@ -50,7 +51,9 @@ class WindowSaleMeasurement {
     @Test
     void measure() throws IOException, InterruptedException {
         int port = NodeProcesses.freePort();
-        try (LocalNodes nodes = LocalNodes.ofDemo(JvmLauncher.current(), CLUSTER, port);
+        try (LocalNodes nodes = LocalNodes.ofDemo(
+                        JvmLauncher.current(),
+                        new FeedSettings(CLUSTER, port, FeedSettings.LOOPBACK, List.of(), Uid.NOBODY, "", null));
                 GavelClient clerk = GavelClient.open(
                         BindAddress.resolve("loopback"),
                         port,

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -11,11 +12,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConsoleAccess;
+import org.gavel.node.runtime.supervisor.NodeFailedException;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.wire.InjectedFault;
 import org.gavel.protocol.wire.Message;
 
@@ -84,6 +87,11 @@ final class LiveCommands implements NodeCommands {
 
     @Override
     public CompletableFuture<Uid> startNode(Uid wanted) {
+        Optional<String> why = whyNoStart();
+        if (why.isPresent()) {
+            return CompletableFuture.failedFuture(new NodeFailedException(why.get(), null));
+        }
+        details().mapToLong(NodeStatus.Details::heartbeatMs).max().ifPresent(local::useHeartbeat);
         return local.startNode(wanted);
     }
 
@@ -120,7 +128,15 @@ final class LiveCommands implements NodeCommands {
 
     @Override
     public Optional<String> whyNoStart() {
-        return local.whyNoStart();
+        // The new node accepts faults, which would open a cluster that is not a lab to them.
+        boolean isLab = details().findAny().isPresent() && details().allMatch(NodeStatus.Details::allowFaults);
+        return local.isOnNetwork() && !isLab
+            ? Optional.of("On a network, the app adds nodes only to a running lab, whose nodes have --allow-faults. Start this node in a terminal")
+            : local.whyNoStart();
+    }
+
+    private Stream<NodeStatus.Details> details() {
+        return buffer.reports().stream().filter(report -> report.power() != NodePower.ABSENT).map(report -> report.status().details()).filter(Objects::nonNull);
     }
 
     @Override

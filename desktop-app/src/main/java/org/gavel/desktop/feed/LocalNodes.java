@@ -26,7 +26,6 @@ import org.gavel.node.runtime.supervisor.NodeLaunch;
 import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.Uid;
-import org.gavel.protocol.seal.Phrase;
 
 /**
  * Node processes of this machine, started from the window. They end with it, also when it is killed: their standard input is a pipe from here.
@@ -38,11 +37,9 @@ public final class LocalNodes implements AutoCloseable {
     private static final long READY_MS = 45_000;
 
     private final NodeProcesses processes;
-    /** Is null unless this is the demo. The nodes of the user's own cluster use their default folders. */
+    /** Is null for a cluster of the user's own on this computer, whose nodes use their default folders. */
     private final DemoFolders folders;
-    private final String cluster;
-    private final int port;
-    private final boolean loopback;
+    private final FeedSettings settings;
     private final SecureRandom random = new SecureRandom();
     private final Map<Uid, LocalNode> nodes = new LinkedHashMap<>();
     /** Names by uid. */
@@ -50,32 +47,39 @@ public final class LocalNodes implements AutoCloseable {
     private final List<CompletableFuture<Uid>> plannedStarts = new CopyOnWriteArrayList<>();
     private final Set<Uid> webNodes = ConcurrentHashMap.newKeySet();
     private final ExecutorService waiting = Executors.newCachedThreadPool(AppClock.SYSTEM.background().named("local-node-ready"));
+    /** Is 0 for the default. */
+    private volatile long heartbeatMs;
 
-    /**
-     * @param loopback whether the cluster is on loopback, the only place where nodes are started from here
-     * @param words    of a closed cluster; null: it is open
-     */
-    public LocalNodes(JvmLauncher launcher, String cluster, int port, boolean loopback, Phrase words) {
-        this(launcher, cluster, port, loopback, words, null);
+    private LocalNodes(JvmLauncher launcher, FeedSettings settings, boolean isTemporary) {
+        this.folders = isTemporary ? new DemoFolders(Path.of(System.getProperty("java.io.tmpdir"))) : null;
+        this.processes = new NodeProcesses(launcher, settings.words());
+        this.settings = settings;
     }
 
-    private LocalNodes(JvmLauncher launcher, String cluster, int port, boolean loopback, Phrase words, DemoFolders folders) {
-        this.folders = folders;
-        this.processes = new NodeProcesses(launcher, words);
-        this.cluster = cluster;
-        this.port = port;
-        this.loopback = loopback;
+    /**
+     * Returns the nodes that this app adds to a cluster. In a lab, their data is deleted when they are closed, and they never take the folder of
+     * a lab's node that is down on this computer.
+     */
+    public static LocalNodes of(JvmLauncher launcher, FeedSettings settings) {
+        return new LocalNodes(launcher, settings, !settings.bind().equals(FeedSettings.LOOPBACK));
     }
 
     /** Returns the nodes of a demo, whose data is deleted when they are closed. */
-    public static LocalNodes ofDemo(JvmLauncher launcher, String cluster, int port) {
-        return new LocalNodes(launcher, cluster, port, true, null, new DemoFolders(Path.of(System.getProperty("java.io.tmpdir"))));
+    public static LocalNodes ofDemo(JvmLauncher launcher, FeedSettings settings) {
+        return new LocalNodes(launcher, settings, true);
+    }
+
+    /** Returns whether the nodes join a cluster on a network. */
+    boolean isOnNetwork() {
+        return !settings.bind().equals(FeedSettings.LOOPBACK);
+    }
+
+    /** Gives the nodes that are started from now on the cluster's time between heartbeats. */
+    void useHeartbeat(long ms) {
+        heartbeatMs = ms;
     }
 
     public Optional<String> whyNoStart() {
-        if (!loopback) {
-            return Optional.of("On a LAN, start nodes in a terminal. Run 'gavel-node node --bind lan --allow-faults' on each machine of a lab");
-        }
         synchronized (this) {
             long living = nodes.values().stream().filter(LocalNode::isAlive).count();
             return living >= NODES_MAX ? Optional.of(NODES_MAX + " nodes are already running on this machine") : Optional.empty();
@@ -93,7 +97,7 @@ public final class LocalNodes implements AutoCloseable {
     }
 
     /**
-     * Starts one more node, and completes when it is listening. Outside the demo, the node is one that {@code gavel-node node} would start: it resumes
+     * Starts one more node, and completes when it is listening. Outside a demo or a lab, the node is one that {@code gavel-node node} would start: it resumes
      * from the cluster's first free data folder that fits the wanted ID, which is {@link Uid#NOBODY} if any will do.
      */
     public synchronized CompletableFuture<Uid> startNode(Uid wanted) {
@@ -112,13 +116,25 @@ public final class LocalNodes implements AutoCloseable {
         if (why.isPresent()) {
             return CompletableFuture.failedFuture(new NodeFailedException(why.get(), null));
         }
-        return start(NodeLaunch.onLoopback(cluster, port, uid, name, JvmFlags.DEMO_NODE, options(uid)));
+        return start(launch(uid, name, options(uid)));
+    }
+
+    private NodeLaunch launch(Uid uid, String name, List<String> options) {
+        return new NodeLaunch(List.of(), settings.bind(), settings.cluster(), settings.port(), uid, name, JvmFlags.DEMO_NODE, options);
     }
 
     private List<String> options(Uid uid) {
         List<String> options = new ArrayList<>(List.of("--allow-faults"));
         if (folders != null) {
             options.addAll(folders.options(uid));
+        }
+        if (heartbeatMs > 0) {
+            options.addAll(List.of("--heartbeat", heartbeatMs + "ms"));
+        }
+        if (isOnNetwork()) {
+            // A node that cannot reach the lab must not create a second cluster of its name.
+            options.add("--no-bootstrap");
+            settings.peers().forEach(peer -> options.addAll(List.of("--peer", peer.port() == 0 ? peer.host() : peer.toString())));
         }
         if (uid != null && webNodes.contains(uid)) {
             // The node takes any free port, also after a restart, when another program may have its former one.
@@ -174,7 +190,7 @@ public final class LocalNodes implements AutoCloseable {
         }
         synchronized (this) {
             NodeLaunch before = nodes.get(uid).launch();
-            return start(NodeLaunch.onLoopback(cluster, port, uid, before.name(), before.jvmFlags(), before.options())).thenApply(same -> null);
+            return start(launch(uid, before.name(), before.options())).thenApply(same -> null);
         }
     }
 

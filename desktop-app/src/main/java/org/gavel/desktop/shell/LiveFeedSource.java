@@ -57,7 +57,7 @@ public final class LiveFeedSource implements FeedSource {
 
     @Override
     public ClusterFeed live(FeedSettings settings) {
-        return open(settings, new LocalNodes(launcher, settings.cluster(), settings.port(), settings.bind().equals("loopback"), settings.words()));
+        return open(settings, LocalNodes.of(launcher, settings));
     }
 
     @Override
@@ -69,7 +69,7 @@ public final class LiveFeedSource implements FeedSource {
     public ClusterFeed demo(FeedSettings settings) {
         String cluster = settings.cluster().equals(FeedSettings.CLUSTER) ? DemoCluster.CLUSTER : settings.cluster();
         FeedSettings own = settings.withCluster(cluster).withWords(null).withBind("loopback").withPort(demoPort == null ? NodeProcesses.freePort() : demoPort);
-        LocalNodes nodes = LocalNodes.ofDemo(launcher, own.cluster(), own.port());
+        LocalNodes nodes = LocalNodes.ofDemo(launcher, own);
         DemoCluster.plan(nodes);
         ClusterFeed feed = open(own, nodes);
         try {

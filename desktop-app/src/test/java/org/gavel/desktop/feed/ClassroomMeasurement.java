@@ -131,7 +131,9 @@ class ClassroomMeasurement {
     }
 
     private LocalNodes localNodes() {
-        return LocalNodes.ofDemo(JvmLauncher.current(), CLUSTER, port);
+        return LocalNodes.ofDemo(
+                JvmLauncher.current(),
+                new FeedSettings(CLUSTER, port, FeedSettings.LOOPBACK, List.of(), Uid.NOBODY, "", null));
     }
 
     private AuctionHouse house(int app) {

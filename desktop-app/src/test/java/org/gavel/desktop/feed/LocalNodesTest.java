@@ -3,6 +3,7 @@ package org.gavel.desktop.feed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.UUID;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.NodeProcesses;
@@ -18,7 +19,9 @@ class LocalNodesTest {
     private final int port = NodeProcesses.freePort();
 
     private LocalNodes open() {
-        return new LocalNodes(JvmLauncher.current(), cluster, port, true, null);
+        return LocalNodes.of(
+                JvmLauncher.current(),
+                new FeedSettings(cluster, port, FeedSettings.LOOPBACK, List.of(), new Uid(7), "mika", null));
     }
 
     @Test

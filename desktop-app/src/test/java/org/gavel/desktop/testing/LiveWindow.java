@@ -34,9 +34,9 @@ public final class LiveWindow implements AutoCloseable {
     private final TestWindow window;
     private final List<Uid> uids = new ArrayList<>();
 
-    private LiveWindow(AppHistory history) throws IOException {
-        settings = new FeedSettings(CLUSTER, NodeProcesses.freePort(), "loopback", List.of(), BIDDER, "mika", null);
-        nodes = LocalNodes.ofDemo(JvmLauncher.current(), CLUSTER, settings.port());
+    private LiveWindow(String bind, AppHistory history) throws IOException {
+        settings = new FeedSettings(CLUSTER, NodeProcesses.freePort(), bind, List.of(), BIDDER, "mika", null);
+        nodes = bind.equals(FeedSettings.LOOPBACK) ? LocalNodes.ofDemo(JvmLauncher.current(), settings) : LocalNodes.of(JvmLauncher.current(), settings);
         feed = LiveFeed.open(settings, nodes, history);
         window = TestWindow.openInRealTime(feed, settings, TestWindow.preferences(), 1_200, 780);
     }
@@ -48,13 +48,18 @@ public final class LiveWindow implements AutoCloseable {
 
     /** Opens a window in the same way, with a feed that records its history. */
     public static LiveWindow open(int nodeCount, AppHistory history) throws IOException {
-        LiveWindow live = new LiveWindow(history);
+        LiveWindow live = new LiveWindow(FeedSettings.LOOPBACK, history);
         for (int i = nodeCount; i > 0; i--) {
             Uid uid = new Uid(((long) i << 60) | i);
             live.uids.add(uid);
             live.nodes.startNode(uid, "node-" + i);
         }
         return live;
+    }
+
+    /** Opens a window on a network, as for a lab. The test starts the lab's nodes. */
+    public static LiveWindow openOn(String bind) throws IOException {
+        return new LiveWindow(bind, AppHistory.NONE);
     }
 
     public TestWindow window() {
