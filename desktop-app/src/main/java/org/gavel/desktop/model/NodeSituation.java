@@ -46,9 +46,9 @@ public record NodeSituation(
                 faults);
     }
 
-    /** Returns how its process is about to end on a user's request. */
+    /** Returns how its process is about to end on a user's request. A node that shuts down may be kept down too. */
     Optional<DownCause> announcedEnd() {
-        return Stream.of(DownCause.CRASHED, DownCause.SHUT_DOWN)
+        return Stream.of(DownCause.SHUT_DOWN, DownCause.CRASHED)
                 .filter(cause -> faultThatCauses(cause).isPresent())
                 .findFirst();
     }

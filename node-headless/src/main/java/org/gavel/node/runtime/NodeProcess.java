@@ -426,9 +426,8 @@ public final class NodeProcess {
         }
 
         @Override
-        public void killAndKeepDown(long ms) {
+        public void keepDown(long ms) {
             output.onKeptDown(node.self().uid(), node.self().name(), ms);
-            kill();
         }
 
         @Override

@@ -325,7 +325,8 @@ class FaultCommandsTest {
             degrade 5 --delay 11s       | 2 | at most 10s
             restart 11                  | 4 | is running
             restart nobody              | 4 | must be started on its own machine
-            kill 11 --for 1m            | 4 | a plain kill keeps it down
+            kill 11 --for 1m            | 4 | it stays down without --for
+            shutdown 11 --for 1m        | 4 | it stays down without --for
             """)
     void shouldExplainAMistakeAndChangeNothing(String line, int exitCode, String message) {
         start();

@@ -5,7 +5,7 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.node.runtime.supervisor.RestartPolicy;
 import org.gavel.node.text.Durations;
 
-/** When a killed node returns, if its machine restarts nodes. */
+/** When a node that is killed or shut down returns, if its machine restarts nodes. */
 enum Comeback {
     AFTER_ELECTION,
     ON_REQUEST,
@@ -14,7 +14,7 @@ enum Comeback {
     /** A node returns after this time even if the app has closed meanwhile. */
     static final long DOWN_MS_MAX = 600_000;
 
-    /** Returns the choices for this node, the default first. Only a leader's crash causes an election. */
+    /** Returns the choices for this node, the default first. Only a leader's absence causes an election. */
     static List<Comeback> choices(NodeView node) {
         return node.role().leads() ? List.of(values()) : List.of(AT_ONCE, ON_REQUEST);
     }

@@ -9,8 +9,6 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.ui.BoardLine;
-import org.gavel.node.runtime.supervisor.RestartPolicy;
-import org.gavel.node.text.Durations;
 import org.gavel.protocol.wire.InjectedFault;
 
 /** What may be done to a node, and, if it may not, why. Knows no control. */
@@ -88,9 +86,7 @@ enum NodeAction {
     String consequence(NodeView node, ClusterView view) {
         return switch (this) {
             case KILL -> KillForecast.of(node, view);
-            case SHUT_DOWN -> "The node tells the others that it is leaving, and then exits. They need not wait for a timeout."
-                + (node.status().details() == null || node.status().details().supervised() == null ? ""
-                    : " Its machine restarts it after " + Durations.brief(RestartPolicy.DELAY_MS) + ".");
+            case SHUT_DOWN -> "The node tells the others that it is leaving, and then exits. They need not wait for a timeout.";
             case PAUSE -> "The process is frozen for this time. The other nodes will suspect it and may evict it until it responds again.";
             case ISOLATE -> "All packets to and from the node are dropped for this time.";
             case FORGET -> "This permanently removes " + node.name() + ", so that it no longer counts towards the quorum. Do this only if it will never return with its data. Entries that only this node stored are lost.";

@@ -70,8 +70,8 @@ final class NodeActions {
         }
         NodeCommands commands = desk.feed().nodes();
         switch (action) {
-            case KILL -> questions.confirmKill(node, comeback -> kill(node, comeback, commands));
-            case SHUT_DOWN -> questions.confirm(action, node, () -> report(action, node, desk.noteFault("You shut down " + node.name(), inject(uid, Kind.SHUTDOWN, 0))));
+            case KILL -> questions.confirmStop(action, node, comeback -> kill(node, comeback, commands));
+            case SHUT_DOWN -> questions.confirmStop(action, node, comeback -> shutDown(node, comeback));
             case FORGET -> questions.confirm(action, node, () -> forget(node, commands));
             case PAUSE -> questions.seconds(action, node, s -> report(action, node, desk.noteFault("You paused " + node.name(), inject(uid, Kind.PAUSE, s * 1_000L))));
             case ISOLATE -> questions.seconds(action, node, s -> report(action, node, desk.noteFault("You isolated " + node.name(), inject(uid, Kind.ISOLATE, s * 1_000L))));
@@ -115,13 +115,23 @@ final class NodeActions {
         desk.notifyFailure(done, action.word() + " " + node.name() + " failed");
     }
 
-    /** Who was killed cannot answer any more, and may be back before its answer is given up: that it was seen to go, however shortly, decides. */
-    private void kill(NodeView node, Comeback comeback, NodeCommands commands) {
+    private void shutDown(NodeView node, Comeback comeback) {
+        planReturn(node, comeback);
+        long downMs = comeback == Comeback.AT_ONCE ? 0 : Comeback.DOWN_MS_MAX;
+        report(NodeAction.SHUT_DOWN, node, desk.noteFault("You shut down " + node.name(), inject(node.uid(), Kind.SHUTDOWN, downMs)));
+    }
+
+    private void planReturn(NodeView node, Comeback comeback) {
         if (comeback == Comeback.AFTER_ELECTION) {
             killedLeaders.add(node.uid(), desk.view().get());
         } else {
             killedLeaders.remove(node.uid());
         }
+    }
+
+    /** Who was killed cannot answer any more, and may be back before its answer is given up: that it was seen to go, however shortly, decides. */
+    private void kill(NodeView node, Comeback comeback, NodeCommands commands) {
+        planReturn(node, comeback);
         CompletableFuture<Void> killed = new CompletableFuture<>();
         ChangeListener<ClusterView> watch = (property, before, now) -> {
             if (now.node(node.uid()).filter(seen -> seen.health() == NodeHealth.ALIVE && seen.status().incarnation() == node.status().incarnation()).isEmpty()) {

@@ -46,11 +46,11 @@ final class Questions {
         Dialogs.ask(desk, question(action, node, ""), seconds, () -> yes.accept(seconds.value()));
     }
 
-    /** Asks before a kill. {@code yes} receives when the node is to return. */
-    void confirmKill(NodeView node, Consumer<Comeback> yes) {
+    /** Asks before a kill or a shutdown. {@code yes} receives when the node is to return. */
+    void confirmStop(NodeAction action, NodeView node, Consumer<Comeback> yes) {
         NodeStatus.Details details = node.status().details();
         if (details == null || details.supervised() == null) {
-            confirm(NodeAction.KILL, node, () -> yes.accept(Comeback.AT_ONCE));
+            confirm(action, node, () -> yes.accept(Comeback.AT_ONCE));
             return;
         }
         ToggleGroup group = new ToggleGroup();
@@ -63,7 +63,7 @@ final class Questions {
             button.setSelected(choices.getChildren().isEmpty() || keepsDown && choice == Comeback.ON_REQUEST);
             choices.getChildren().add(button);
         }
-        Dialogs.confirm(desk, question(NodeAction.KILL, node, ""), choices, () -> {
+        Dialogs.confirm(desk, question(action, node, ""), choices, () -> {
             Comeback chosen = (Comeback) group.getSelectedToggle().getUserData();
             keepsDown = chosen == Comeback.ON_REQUEST;
             yes.accept(chosen);

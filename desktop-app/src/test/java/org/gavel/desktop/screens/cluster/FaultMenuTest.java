@@ -12,6 +12,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
+import javafx.scene.control.RadioButton;
 import javafx.scene.control.Spinner;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.feed.SimulatedFeed;
@@ -161,7 +162,26 @@ class FaultMenuTest {
                     .isVisible());
             robot.clickOn("#" + RingPane.restartId(victim));
             see("both nodes again", view -> view.alive() == 2 && showsNoFault());
+            shutDownAndKeepDown(machine);
         }
+    }
+
+    private void shutDownAndKeepDown(NodeProcesses machine) {
+        NodeView victim = view().nodes().get(0);
+        TestWindow.run(() -> {
+            skipElection();
+            new NodeActions(window.window(), uid -> {}).perform(NodeAction.SHUT_DOWN, victim.uid());
+        });
+        TestWindow.run(window.find(ClusterIds.KEEP_DOWN, RadioButton.class)::fire);
+        robot.clickOn("#" + Ids.yes(Ids.Cluster.QUESTION));
+        see("it has left", view -> view.alive() == 1);
+        awaitFault("Kept down: " + victim.name());
+        assertThat(view().node(victim.uid()).orElseThrow().episode().predicate(false))
+                .isEqualTo("was shut down by mika");
+        assertThat(machine.living().get(0).errorTail()).doesNotContain("restarts in");
+
+        TestWindow.run(() -> new NodeActions(window.window(), uid -> {}).perform(NodeAction.RESTART, victim.uid()));
+        see("it has returned", view -> view.alive() == 2 && showsNoFault());
     }
 
     /** With the defaults, the machine does not restart a manager. The app does, once it has shown the election. */

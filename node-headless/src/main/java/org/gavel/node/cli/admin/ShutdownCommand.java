@@ -1,8 +1,11 @@
 package org.gavel.node.cli.admin;
 
+import org.gavel.node.cli.options.DurationConverter;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.node.text.Durations;
 import org.gavel.protocol.wire.InjectedFault;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 @Command(
         name = "shutdown",
@@ -11,8 +14,17 @@ import picocli.CommandLine.Command;
                 + " (the default on loopback).",
         footer = {"", "Examples:", "  gavel-node shutdown amber"})
 public final class ShutdownCommand extends FaultCommand {
+    @Option(
+            names = "--for",
+            paramLabel = "TIME",
+            converter = DurationConverter.OfFault.class,
+            preprocessor = DurationConverter.OfFault.class,
+            description = "keep a node of 'node --nodes N' down this long, or until 'restart' or 'heal'")
+    Long forMs;
+
     @Override
     public int run(AuctionHouse house) {
-        return inflict(house, InjectedFault.Kind.SHUTDOWN.word(), 0, "was shut down");
+        String done = "was shut down" + (forMs == null ? "" : " and stays down for " + Durations.brief(forMs));
+        return inflict(house, InjectedFault.Kind.SHUTDOWN.word(), forMs == null ? 0 : forMs, done);
     }
 }

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gavel.protocol.identity.Uid;
 
-/** A killed node's last line to its supervisor, which asks it to put off the restart. */
+/** A node's last line to its supervisor, which asks it to put off the restart. */
 public record Downtime(Uid uid, String name, long forMs) {
     private static final Pattern LINE = Pattern.compile("down uid=([0-9a-f]{16}) name=(\\S*) ms=(\\d{1,9})");
 

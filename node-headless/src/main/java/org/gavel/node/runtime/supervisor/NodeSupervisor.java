@@ -178,7 +178,7 @@ public final class NodeSupervisor {
     }
 
     private boolean keepDown(int number, Downtime downtime) {
-        err.accept("node " + number + " was killed and stays down for " + Durations.brief(downtime.forMs())
+        err.accept("node " + number + " stays down for " + Durations.brief(downtime.forMs())
                 + ", or until 'restart' or 'heal'");
         CompletableFuture<Void> requested = new CompletableFuture<>();
         try {

@@ -108,10 +108,11 @@ public final class FaultHandler {
     }
 
     private String refusal(InjectedFault fault) {
-        if (fault.kind() == Kind.KEEP_DOWN && !control.isSupervised()) {
-            return "this node was started without --nodes, so nothing restarts it and a plain kill keeps it down";
+        if (fault.keepsDown() && !control.isSupervised()) {
+            return "this node was started without --nodes, so nothing restarts it and it stays down without --for";
         }
-        if (fault.kind().lasts() && (fault.forMs() <= 0 || fault.forMs() > InjectedFault.DURATION_MS_MAX)) {
+        if ((fault.kind().lasts() || fault.keepsDown())
+                && (fault.forMs() <= 0 || fault.forMs() > InjectedFault.DURATION_MS_MAX)) {
             return "a fault must last between 1 ms and 1 h";
         }
         boolean isShare = fault.percent() >= 0 && fault.percent() <= 100;
@@ -129,6 +130,11 @@ public final class FaultHandler {
         Running added = new Running(fault, host.nowMs() + START_DELAY_MS + fault.forMs());
         running.keySet().removeIf(kind -> kind.separates() && fault.kind().separates());
         running.put(fault.kind(), added);
+        if (fault.kind() == Kind.SHUTDOWN && fault.keepsDown()) {
+            // Monitors learn from this second fault that the node will stay away.
+            InjectedFault down = InjectedFault.of(Kind.KEEP_DOWN, fault.forMs()).causedBy(fault.by());
+            running.put(Kind.KEEP_DOWN, new Running(down, added.untilMs()));
+        }
         trace(
                 TraceKind.FAULT_INJECTED,
                 fault.phrase() + " on request" + (fault.by().isEmpty() ? "" : " of " + fault.by()));
@@ -145,9 +151,11 @@ public final class FaultHandler {
             host.schedule(fault.forMs(), () -> end(added));
         }
         enforce();
+        if (fault.keepsDown()) {
+            control.keepDown(fault.forMs());
+        }
         switch (fault.kind()) {
-            case KILL -> control.kill();
-            case KEEP_DOWN -> control.killAndKeepDown(fault.forMs());
+            case KILL, KEEP_DOWN -> control.kill();
             case SHUTDOWN -> control.terminate();
             case PAUSE -> control.pause(fault.forMs());
             case ISOLATE -> control.onIsolated(true);

@@ -23,10 +23,8 @@ public interface NodeControl extends RingControl {
         return false;
     }
 
-    /** Terminates the process at once, and asks its supervisor to restart it only on request or after this time. */
-    default void killAndKeepDown(long ms) {
-        kill();
-    }
+    /** Asks the supervisor to restart the process, which is about to exit, only on request or after this time. */
+    default void keepDown(long ms) {}
 
     /** Reports that an isolation of the node begins or ends, so that the rest of the process can share it. */
     default void onIsolated(boolean isolated) {}

@@ -8,7 +8,8 @@ import org.gavel.protocol.text.Plurals;
 /**
  * A fault that a user causes on purpose, as it concerns one node.
  *
- * @param forMs how long it lasts from now; 0 unless its kind {@linkplain Kind#lasts lasts}
+ * @param forMs how long it lasts from now; 0 unless its kind {@linkplain Kind#lasts lasts}, or it
+ *     {@linkplain #keepsDown keeps the node down}
  * @param peers the nodes on the other sides of a partition
  * @param percent the share of the datagrams that is lost or delayed
  * @param delayMs how late those datagrams, or their resends, are
@@ -25,7 +26,7 @@ public record InjectedFault(Kind kind, long forMs, List<Uid> peers, int percent,
         KILL,
         /** The process exits at once, and its supervisor does not restart it before the fault ends. */
         KEEP_DOWN,
-        /** The process announces that it leaves, and then exits. */
+        /** The process announces that it leaves, and then exits. With a duration, it is kept down as well. */
         SHUTDOWN,
         /** The process is frozen. */
         PAUSE,
@@ -71,6 +72,11 @@ public record InjectedFault(Kind kind, long forMs, List<Uid> peers, int percent,
     /** Returns a fault that has nothing but a duration. */
     public static InjectedFault of(Kind kind, long forMs) {
         return new InjectedFault(kind, forMs, List.of(), 0, 0, "");
+    }
+
+    /** Returns whether this request asks the node's supervisor to put off the restart. */
+    public boolean keepsDown() {
+        return kind == Kind.KEEP_DOWN || kind == Kind.SHUTDOWN && forMs > 0;
     }
 
     /** Returns the same fault with another remaining time. */
