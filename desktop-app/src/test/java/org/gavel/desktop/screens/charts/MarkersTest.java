@@ -59,7 +59,7 @@ class MarkersTest {
 
     private static TraceEvent committed(long atMs, TracedCommit.Bid bid) {
         return TraceEvent.of(atMs, Statuses.uid(1), "replication", "committed", 2, Uid.NOBODY, "")
-                .about(new TracedCommit(bid, null).at(9));
+                .about(new TracedCommit(bid, null, null).at(9));
     }
 
     @Test

@@ -102,6 +102,9 @@ public final class LookupHandler {
         if (isAuctioneer || isFinishedWithoutQuorum(local)) {
             State state = local.isOver() ? State.FINISHED : local.isPaused() ? State.PAUSED : State.RUNNING;
             reply(sender, lookup, new Location(state, local.number(), isAuctioneer ? context.self() : null, null));
+            if (isAuctioneer && !forwarded) {
+                local.onLookupAnswered(sender);
+            }
         } else if (health.answersForRing()) {
             reply(sender, lookup, lookup.auctionId() == null ? Location.NONE : locateInDirectory(lookup.auctionId()));
         } else if (!forwarded) { // A lookup is forwarded only once, even if it reached a node that is not the manager.

@@ -357,6 +357,11 @@ public final class AuctionGroup {
         lookups.onLookup(client);
     }
 
+    /** Notes that this auctioneer has answered a client's search. */
+    public void onLookupAnswered(NodeRef client) {
+        auctioneer.onLookupAnswered(client);
+    }
+
     private void onHeartbeat(NodeRef sender, Message.Heartbeat heartbeat) {
         if (heartbeat.view().isNone()) { // Only clients send heartbeats without a view.
             auctioneer.onClientHeartbeat(sender);

@@ -42,6 +42,7 @@ public final class Auctioneer {
     private final AuctionCloser closer;
     private final ManagerReports reports;
     private final BidTrace trace;
+    private final ArrivalTrace arrivals;
     private final AccessControl access;
     private final BlockedMaximums blockedMaximums;
     private final LedgerCopy ledgerCopy;
@@ -74,6 +75,7 @@ public final class Auctioneer {
         closer = new AuctionCloser(context, replica, commands);
         reports = new ManagerReports(context, node, replica, roster, replacement);
         trace = new BidTrace(context, replica, clients::find);
+        arrivals = new ArrivalTrace(context, replica, clients::participants);
         access = new AccessControl(context, replica.machine(), node);
         blockedMaximums = new BlockedMaximums(replica, node::lastKnownRingState);
         ledgerCopy = new LedgerCopy(replica, directory, node::ringState);
@@ -100,7 +102,7 @@ public final class Auctioneer {
             commands.propose(AuctionCommand.open(replica.terms()), 0);
         }
         closer.start();
-        lookups.announceSelf();
+        lookups.announceSelf(arrivals::onLookupAnswered);
         onHeartbeatTick();
     }
 
@@ -148,7 +150,7 @@ public final class Auctioneer {
         if (message instanceof Message.Submit submit) {
             onSubmit(sender, submit);
         } else if (message instanceof AuctionMessage.Attach attach) {
-            clients.onAttach(sender, attach, this::pausedNotice);
+            onAttach(sender, attach);
         } else if (message instanceof Message.DeliveredUpTo delivered) {
             if (clients.onDeliveredUpTo(sender, delivered)) {
                 onRingChanged();
@@ -161,6 +163,19 @@ public final class Auctioneer {
             return false;
         }
         return true;
+    }
+
+    /** Notes that a client's search for the auctioneer was answered. */
+    void onLookupAnswered(NodeRef client) {
+        arrivals.onLookupAnswered(client);
+    }
+
+    private void onAttach(NodeRef client, AuctionMessage.Attach attach) {
+        boolean wasAttached = clients.find(client.peer()) != null;
+        clients.onAttach(client, attach, this::pausedNotice);
+        if (!wasAttached && clients.find(client.peer()) != null) {
+            arrivals.onAttached(clients.find(client.peer()), attach.fromIndex());
+        }
     }
 
     private void onSubmit(NodeRef client, Message.Submit submit) {
@@ -181,6 +196,7 @@ public final class Auctioneer {
                 commands.submit(new CurrencyCheck(replica, node).checked(access.screened(submit)), clock.nowMs());
         clients.onSubmitted(client, submit);
         trace.onSubmitted(client, submit, result);
+        arrivals.onSubmitted(client, result);
         switch (result.kind()) {
             case APPENDED, QUEUED, DUPLICATE_PENDING -> {}
             case BUSY -> clients.rememberTurnedAway(client, submit);

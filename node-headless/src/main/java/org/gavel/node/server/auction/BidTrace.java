@@ -67,13 +67,18 @@ final class BidTrace {
 
     /** Traces an entry that has been applied here, with the bid that it holds and the resulting price. */
     void onCommitted(LogEntry entry, byte[] outcome) {
-        if (context.host().tracingMessages() && Sampling.tells(log, entry.index())) {
+        if (context.host().tracingMessages()
+                && (Sampling.tells(log, entry.index()) || entry.index() == replica.endIndex())) {
+            Outcome result = result(entry, outcome);
             Standing standing = replica.state().standing();
             TracedCommit committed = new TracedCommit(
-                    bid(entry, outcome),
+                    result != null && result.kind() == EntryKind.BID
+                            ? new TracedCommit.Bid(result.amountCents(), result.accepted())
+                            : null,
                     standing.leaderName().isEmpty()
                             ? null
-                            : new TracedCommit.HighBid(standing.leaderName(), standing.priceCents()));
+                            : new TracedCommit.HighBid(standing.leaderName(), standing.priceCents()),
+                    entry.index() == replica.endIndex() ? TracedCommit.Effect.END : effect(result));
             context.host()
                     .trace(TraceEvent.of(
                                     context.host().wallClockMs(),
@@ -88,20 +93,25 @@ final class BidTrace {
         }
     }
 
-    /** Returns the bid in an entry, or null if it holds none. */
-    private static TracedCommit.Bid bid(LogEntry entry, byte[] json) {
-        if (entry.kind() != LogEntry.Kind.COMMAND) {
-            return null;
-        }
+    /** Returns the outcome of a command, or null for any other entry. */
+    private static Outcome result(LogEntry entry, byte[] json) {
         try {
-            Outcome outcome = Outcome.fromJson(json);
-            return outcome.kind() == EntryKind.BID
-                    ? new TracedCommit.Bid(outcome.amountCents(), outcome.accepted())
-                    : null;
+            return entry.kind() == LogEntry.Kind.COMMAND ? Outcome.fromJson(json) : null;
         } catch (MalformedException e) {
             // A trace only describes, so it must not stop the auctioneer.
             return null;
         }
+    }
+
+    private static TracedCommit.Effect effect(Outcome result) {
+        if (result == null || !result.accepted()) {
+            return null;
+        }
+        return switch (result.kind()) {
+            case JOIN -> TracedCommit.Effect.JOIN;
+            case LEAVE -> TracedCommit.Effect.LEAVE;
+            default -> null;
+        };
     }
 
     private String name(NodeRef client) {

@@ -35,6 +35,7 @@ final class FollowerReplacement implements Staffing {
     private final Roster roster;
     private final DirectoryView directory;
     private final Placement placement;
+    private final StaffingTrace trace;
     /** The joining nodes, which receive the log but are not acceptors yet. */
     private final Map<Uid, Acceptor> learners = new LinkedHashMap<>();
 
@@ -57,11 +58,13 @@ final class FollowerReplacement implements Staffing {
         number = replica.number();
         auctionId = replica.auctionId();
         log = replica.log();
+        trace = new StaffingTrace(context, number, roster);
     }
 
     /** Resets the state for a new auctioneer, which has no learners and counts the members it believes dead as lost. */
     @Override
     public void start() {
+        trace.start(log.committedConfiguration());
         noneIdle = false;
         learners.clear();
         caughtUp.clear();
@@ -134,13 +137,16 @@ final class FollowerReplacement implements Staffing {
         if (roster.add(member)) {
             node.onChanged();
         }
+        trace.onLearner(member);
         log.peerUp(member);
         log.addLearner(member, learner.logId());
     }
 
     @Override
     public void onCaughtUp(NodeRef learner) {
-        caughtUp.add(learner.uid());
+        if (caughtUp.add(learner.uid()) && learners.containsKey(learner.uid())) {
+            trace.onCaughtUp(learner);
+        }
         reconfigureIfNeeded();
     }
 
@@ -177,6 +183,7 @@ final class FollowerReplacement implements Staffing {
         if (committed == null || log.latestConfiguration().index() != committed.index()) {
             return;
         }
+        trace.onCommitted(committed);
         // The log drops a learner that has become an acceptor. If this list kept it until the next heartbeat, an offer
         // of that node in the meantime would be taken for a repeat, and it would get no log.
         learners.values().removeIf(this::isAcceptor);
@@ -314,6 +321,7 @@ final class FollowerReplacement implements Staffing {
                             manager,
                             number,
                             new AuctionMessage.NeedMember(auctionId, log.epoch(), working, List.copyOf(lost)));
+            trace.onRequested(manager, working, List.copyOf(lost));
         }
     }
 

@@ -2,6 +2,7 @@ package org.gavel.node.server.auction;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.gavel.protocol.client.requests.LookupBudget;
 import org.gavel.protocol.context.NodeContext;
@@ -56,8 +57,10 @@ final class PendingLookups {
     /**
      * Announces this node as the auctioneer, by broadcast and to each waiting client. Few clients receive broadcasts,
      * and one that has just asked would wait before asking again.
+     *
+     * @param onAnswered receives each client that was answered directly
      */
-    void announceSelf() {
+    void announceSelf(Consumer<NodeRef> onAnswered) {
         NodeRef self = context.links().current(context.self());
         Message reply = new AuctionMessage.LookupReply(
                 0, ViewId.NONE, self, manager.get(), List.of(), auctionId, "running", number, self, null);
@@ -66,6 +69,7 @@ final class PendingLookups {
         askedMs.forEach((client, atMs) -> {
             if (atMs >= sinceMs) {
                 context.links().sendUnreliable(client, Links.NODE_GROUP, reply);
+                onAnswered.accept(client);
             }
         });
         askedMs.clear();

@@ -6,6 +6,8 @@ import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.monitor.AuctionTraceKind;
+import org.gavel.protocol.trace.StepTrace;
 
 /**
  * Sends an auction's result to the manager until the ring has committed it (protocol.md section 9, finish). The
@@ -60,6 +62,14 @@ final class ResultReporter {
                 && nowMs - sentMs
                         < (message.result().length() + message.history().length()) / SLOW_BYTES_PER_MS;
         if (!mayBeUnderWay && context.links().send(to, replica.number(), message)) {
+            if (!to.equals(sentTo)) {
+                context.trace(() -> StepTrace.of(
+                        "auction",
+                        AuctionTraceKind.RESULT_REPORTED,
+                        replica.number(),
+                        to,
+                        "sends the result of " + replica.auctionId() + " to the manager"));
+            }
             sentTo = to;
             sentMs = nowMs;
         }

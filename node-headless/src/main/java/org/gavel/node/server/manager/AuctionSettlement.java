@@ -17,7 +17,9 @@ import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.monitor.AuctionTraceKind;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.trace.StepTrace;
 
 /** Ends auctions in the ring's log: it records their results, frees their nodes, and releases their items. */
 public final class AuctionSettlement {
@@ -68,6 +70,12 @@ public final class AuctionSettlement {
                 : auction.group().members();
         if (reports.isAuctioneer(from, auction)
                 || !reports.isLed(auction) && trusted.stream().anyMatch(m -> m.sameStart(from))) {
+            context.trace(() -> StepTrace.of(
+                    "auction",
+                    AuctionTraceKind.RESULT_ACCEPTED,
+                    auction.assignment().group(),
+                    from,
+                    "records the result of " + auction.auctionId()));
             ring.group()
                     .propose(
                             new DirectoryCommand.Settle(auction.auctionId(), finished.result(), finished.history())

@@ -13,6 +13,7 @@ import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.trace.StepTrace;
 import org.gavel.protocol.trace.TraceKind;
 
 /**
@@ -79,13 +80,19 @@ final class Rebalancer {
         members.add(move.joining());
         String auctionId = auction.auctionId();
         if (idle.propose(auctionId, List.of(move.joining()), new DirectoryCommand.Members(auctionId, members))) {
-            context.trace(
-                    "ring",
-                    TraceKind.REBALANCED,
-                    auction.assignment().group(),
-                    move.joining().uid(),
-                    "replaces " + move.leaving() + " with " + move.joining() + " to spread " + auctionId
-                            + " over more machines");
+            String sentence = "replaces " + move.leaving() + " with " + move.joining() + " to spread " + auctionId
+                    + " over more machines";
+            if (context.host().tracing()) {
+                context.host()
+                        .trace(StepTrace.of(
+                                        "ring",
+                                        TraceKind.REBALANCED,
+                                        auction.assignment().group(),
+                                        move.joining(),
+                                        sentence)
+                                .naming(List.of(move.leaving().uid()))
+                                .at(context.host().wallClockMs(), context.self().uid()));
+            }
         }
     }
 }

@@ -23,6 +23,8 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.monitor.AuctionTraceKind;
+import org.gavel.protocol.trace.StepTrace;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -317,7 +319,16 @@ public final class StartAuctionService {
                     "the auction could not be started: " + reason(auction) + "; try again");
         } else {
             answers.give(client, requestId, ReplyCode.OK, StartArguments.reply(auction));
+            context.trace(() -> step(AuctionTraceKind.START_ANSWERED, auction, client, "confirms the start of "));
         }
+    }
+
+    private static StepTrace step(AuctionTraceKind kind, DirectoryEntry auction, NodeRef client, String words) {
+        String seller = auction.assignment().seller().isNobody()
+                ? ""
+                : auction.assignment().sellerName();
+        NodeRef named = new NodeRef(client.uid(), client.incarnation(), client.address(), seller, client.process());
+        return StepTrace.of("auction", kind, auction.assignment().group(), named, words + auction.auctionId());
     }
 
     private static String reason(DirectoryEntry auction) {
@@ -461,6 +472,13 @@ public final class StartAuctionService {
         long requestId = Answers.requestId(request);
         DirectoryEntry auction = state().directory().auctionOfRequest(request).orElse(null);
         if (auction != null && isAssigned(auction)) {
+            if (waiting.containsKey(requestId)) {
+                context.trace(() -> step(
+                                AuctionTraceKind.START_ASSIGNED, auction, waiting.get(requestId), "assigns nodes to ")
+                        .naming(staffing.firstMembers(auction).stream()
+                                .map(NodeRef::uid)
+                                .toList()));
+            }
             assign(auction);
         } else if (auction == null && waiting.containsKey(requestId)) {
             answers.giveDecided(waiting.remove(requestId), requestId);

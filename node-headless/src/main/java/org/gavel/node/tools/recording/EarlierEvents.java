@@ -200,7 +200,8 @@ public final class EarlierEvents {
                                         commit.group("result").equals("accepted")),
                         commit.group("name") == null
                                 ? null
-                                : new TracedCommit.HighBid(commit.group("name"), cents(commit.group("price"))))
+                                : new TracedCommit.HighBid(commit.group("name"), cents(commit.group("price"))),
+                        null)
                 .at(Long.parseLong(commit.group("index")));
     }
 

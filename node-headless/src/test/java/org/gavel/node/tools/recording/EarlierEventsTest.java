@@ -34,10 +34,11 @@ class EarlierEventsTest {
     @Test
     void shouldReadTheBidAndThePriceOfACommit() throws MalformedException {
         assertThat(replayed("committed", "committed entry 9 (bid of 50.00 rejected); kim is winning at 55.00"))
-                .isEqualTo(new TracedCommit(new TracedCommit.Bid(5_000, false), new TracedCommit.HighBid("kim", 5_500))
+                .isEqualTo(new TracedCommit(
+                                new TracedCommit.Bid(5_000, false), new TracedCommit.HighBid("kim", 5_500), null)
                         .at(9));
         assertThat(replayed("committed", "committed entry 9; kim leads with 55.00"))
-                .isEqualTo(new TracedCommit(null, new TracedCommit.HighBid("kim", 5_500)).at(9));
+                .isEqualTo(new TracedCommit(null, new TracedCommit.HighBid("kim", 5_500), null).at(9));
         assertThat(replayed("committed", "learns that entry 9 is committed")).isNull();
     }
 

@@ -10,10 +10,18 @@ import org.gavel.protocol.trace.TraceEvent;
  *
  * @param bid the bid that the entry holds, or null
  * @param highBid the highest bid after the entry, or null
+ * @param effect what else the entry has done, or null
  */
-public record TracedCommit(Bid bid, HighBid highBid) {
+public record TracedCommit(Bid bid, HighBid highBid, Effect effect) {
     private static final Gson GSON = new Gson();
-    private static final TracedCommit NOTHING = new TracedCommit(null, null);
+    private static final TracedCommit NOTHING = new TracedCommit(null, null, null);
+
+    /** What an entry that is no bid has done. Recordings store these names. */
+    public enum Effect {
+        JOIN,
+        LEAVE,
+        END
+    }
 
     /** A bid and its result. */
     public record Bid(long amountCents, boolean accepted) {}

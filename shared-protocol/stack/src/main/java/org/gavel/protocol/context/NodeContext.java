@@ -2,6 +2,7 @@ package org.gavel.protocol.context;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.heartbeat.PeerTable;
 import org.gavel.protocol.host.Host;
@@ -9,6 +10,7 @@ import org.gavel.protocol.identity.MachineId;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.trace.StepTrace;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.wire.Worded;
 
@@ -26,6 +28,13 @@ public record NodeContext(RingSettings settings, NodeRef self, Host host, Links 
     public void trace(String protocol, Worded kind, long group, Uid subject, String sentence) {
         if (host.tracing()) {
             host.trace(TraceEvent.of(host.wallClockMs(), self.uid(), protocol, kind.word(), group, subject, sentence));
+        }
+    }
+
+    /** Reports a step, but only while somebody watches. */
+    public void trace(Supplier<StepTrace> step) {
+        if (host.tracingMessages()) {
+            host.trace(step.get().at(host.wallClockMs(), self.uid()));
         }
     }
 

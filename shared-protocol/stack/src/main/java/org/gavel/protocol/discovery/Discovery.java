@@ -2,12 +2,17 @@ package org.gavel.protocol.discovery;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.trace.StepTrace;
+import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -30,6 +35,8 @@ public final class Discovery {
     /** This pause ends an exchange between two nodes that name each other as the manager. */
     private static final long REFERRAL_PAUSE_MS = 1_000;
 
+    private record Search(PeerId node, ViewId lastView) {}
+
     private final NodeRef self;
     private final Host host;
     private final Links links;
@@ -37,6 +44,7 @@ public final class Discovery {
     private final BroadcastSchedule hellos;
     private final Map<Uid, NodeRef> searchers = new TreeMap<>();
 
+    private final Set<Search> answered = BoundedCollections.set(SEARCHERS_MAX);
     private ViewId lastView = ViewId.NONE;
     private List<NodeRef> formerMembers = List.of();
     private int formerAsked;
@@ -113,7 +121,10 @@ public final class Discovery {
     public void onHello(Message.Hello hello) {
         NodeRef node = hello.node();
         switch (HelloRule.apply(hello, self, listener.isMember(), listener.boundTo() != 0)) {
-            case NAME_MANAGER -> send(node, new Message.HelloReply(self, listener.view(), listener.manager()));
+            case NAME_MANAGER -> {
+                send(node, new Message.HelloReply(self, listener.view(), listener.manager()));
+                traceAnswer(hello);
+            }
             case REMEMBER -> {
                 // Where broadcasts are blocked, the sender would not hear of this node, and each would bootstrap a
                 // ring.
@@ -125,6 +136,19 @@ public final class Discovery {
             case OFFER_OWN_RING -> send(node, hello(lastView));
             case REFUSE -> send(node, Message.Refused.uidTaken(self));
             case IGNORE -> {}
+        }
+    }
+
+    /** A search may go on all night, so only its first answer is reported. */
+    private void traceAnswer(Message.Hello hello) {
+        if (host.tracingMessages() && answered.add(new Search(hello.node().peer(), hello.view()))) {
+            host.trace(StepTrace.of(
+                            "discovery",
+                            TraceKind.HELLO_ANSWERED,
+                            Links.RING_GROUP,
+                            hello.node(),
+                            "answers the broadcast of " + hello.node())
+                    .at(host.wallClockMs(), self.uid()));
         }
     }
 

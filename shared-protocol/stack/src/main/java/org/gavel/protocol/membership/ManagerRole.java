@@ -17,6 +17,7 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
+import org.gavel.protocol.trace.StepTrace;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.FailureCause;
@@ -249,6 +250,8 @@ public final class ManagerRole {
     void onCaughtUp(NodeRef node) {
         Acceptor learner = learners.remove(node.uid());
         if (serving && learner != null) {
+            context.trace(() ->
+                    StepTrace.of("ring", TraceKind.CAUGHT_UP, Links.RING_GROUP, node, node + " has the ring's log"));
             ready.put(node.uid(), learner);
             reviewViewSoon();
         }
@@ -381,6 +384,13 @@ public final class ManagerRole {
 
     /** Handles a view that this node has installed. */
     void onView(RingView view) {
+        for (Acceptor joiner : ready.values()) {
+            NodeRef node = joiner.node();
+            if (view.contains(node.uid()) && !context.isSelf(node)) {
+                context.trace(() -> StepTrace.of("ring", TraceKind.ADMITTED, Links.RING_GROUP, node, "admits " + node)
+                        .in(view.id()));
+            }
+        }
         ready.keySet().removeIf(view::contains);
         rejoining.retainAll(view.members());
         if (serving) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.context.PersistentState;
+import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
@@ -11,6 +12,7 @@ import org.gavel.protocol.replication.Configuration;
 import org.gavel.protocol.replication.GroupStatus;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.text.Plurals;
+import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
@@ -106,12 +108,7 @@ final class RingSession<S extends RingMachine> implements RingGroup.Listener {
             return;
         }
         participant.membership().becomeMember(view.id());
-        context.trace(
-                "ring",
-                TraceKind.VIEW,
-                Links.RING_GROUP,
-                view.inm(),
-                "installed view " + view.id() + " with " + Plurals.count(view.size(), "member"));
+        traceView(view);
         // An earlier process used this view's sequence numbers, which restart with the next view.
         if (!resuming && !context.policy().monitorsAllMembers()) {
             failureNotices.install(view);
@@ -160,6 +157,21 @@ final class RingSession<S extends RingMachine> implements RingGroup.Listener {
      * Closes the links to former members, because a link would resend unacknowledged messages to a dead node for ever.
      * A node that was evicted while alive gets a new link when it sends a message.
      */
+    private void traceView(RingView view) {
+        Host host = context.host();
+        if (host.tracing()) {
+            host.trace(TraceEvent.of(
+                            host.wallClockMs(),
+                            context.self().uid(),
+                            "ring",
+                            TraceKind.VIEW.word(),
+                            Links.RING_GROUP,
+                            view.inm(),
+                            "installed view " + view.id() + " with " + Plurals.count(view.size(), "member"))
+                    .with(view.id().foundation(), view.id().epoch(), view.id().number(), null));
+        }
+    }
+
     private void closeLinksToFormerMembers(RingView view) {
         members.stream().filter(n -> !view.contains(n.peer())).forEach(context.links()::close);
         members = view.nodes();

@@ -37,6 +37,8 @@ public enum TraceKind implements Worded {
     LEARNER,
     /** A learner has acknowledged the whole log to its leader. */
     CAUGHT_UP,
+    /** The manager has installed the first view that includes the event's peer. */
+    ADMITTED,
     REFUSED,
     REBALANCED,
     DRAINING,
