@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 class DesktopArchitectureTest {
     /** Every package, from the bottom up. A package may import only those before it. The last is the root package. */
     private static final List<String> LAYERS = List.of(
-        "feed.steps", "feed", "model.election", "model.banner", "model.log", "model", "model.items", "model.faults", "model.check", "model.phones",
+        "feed.steps", "feed", "model.election", "model.banner", "model.log", "model", "model.items", "model.story", "model.faults", "model.check", "model.phones",
         "model.preferences", "model.replay", "model.event",
         "ui", "ui.glossary", "export",
         "screens.bidform", "screens.ledger", "screens.phones", "screens.hosting", "screens.overview", "screens.sale",

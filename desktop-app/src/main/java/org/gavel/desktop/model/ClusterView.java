@@ -69,6 +69,12 @@ public record ClusterView(long nowMs, Connection connection, List<NodeView> node
             eventsPerS, eventsDropped, market, power, accounts, episodes);
     }
 
+    /** Returns this view with the messages of an election's step. */
+    public ClusterView with(List<TokenView> newTokens) {
+        return new ClusterView(nowMs, connection, nodes, groups, leaders, viewId, alive, sides, banners, newTokens, elections, lastEvent, lastSentence, feedAgeMs,
+            eventsPerS, eventsDropped, market, power, accounts, episodes);
+    }
+
     public Optional<NodeView> node(Uid uid) {
         return nodes.stream().filter(node -> node.uid().equals(uid)).findFirst();
     }

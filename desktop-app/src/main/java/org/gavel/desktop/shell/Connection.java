@@ -90,7 +90,6 @@ final class Connection implements Feeds {
             event = watcher;
             onOpen.run();
         };
-        desk.past().leave();
         if (feed.isAt(known.settingsFor(settings))) {
             settings = known.settingsFor(settings);
             adopt.run();
@@ -123,7 +122,6 @@ final class Connection implements Feeds {
     private void leaveEvent() {
         desk.notify(Notice.of(event.status().title(), "This computer no longer has the event."));
         event = null;
-        desk.past().leave();
         FeedSettings without = settings.withCluster(FeedSettings.CLUSTER).withWords(null);
         settings = without;
         open(() -> source.live(without), () -> {
@@ -232,9 +230,7 @@ final class Connection implements Feeds {
     public void connect(FeedSettings newSettings, Runnable onConnected) {
         if (feed.isAt(newSettings) && !feed.isTurnedAway()) {
             onConnected.run();
-            if (!desk.past().leave()) {
-                desk.notify(Notice.of("Nothing to change", "The app is already using these settings."));
-            }
+            desk.notify(Notice.of("Nothing to change", "The app is already using these settings."));
             return;
         }
         show(() -> source.live(newSettings), () -> {
@@ -267,7 +263,6 @@ final class Connection implements Feeds {
     }
 
     private void show(Supplier<ClusterFeed> opening, Runnable onLeft) {
-        desk.past().leave();
         confirmation.ask(false, () -> {
             onLeft.run();
             open(opening, () -> event = null);

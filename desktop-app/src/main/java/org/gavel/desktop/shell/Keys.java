@@ -12,7 +12,7 @@ import javafx.scene.input.KeyEvent;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.ui.Overlays;
-import org.gavel.desktop.ui.Rewind;
+import org.gavel.desktop.ui.Replays;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.glossary.GlossaryTerm;
@@ -25,9 +25,6 @@ final class Keys {
 
         ClusterFeed feed();
 
-        /** The recording where somebody looks back, else the present one. */
-        ClusterFeed shownFeed();
-
         void open(ScreenId screen);
 
         void help();
@@ -37,7 +34,7 @@ final class Keys {
             return false;
         }
 
-        Rewind past();
+        Replays past();
 
         Overlays overlays();
 

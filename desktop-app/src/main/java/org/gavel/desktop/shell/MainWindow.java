@@ -50,7 +50,7 @@ import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlays;
 import org.gavel.desktop.ui.ReadingOrder;
-import org.gavel.desktop.ui.Rewind;
+import org.gavel.desktop.ui.Replays;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.protocol.identity.Uid;
@@ -70,7 +70,7 @@ public class MainWindow extends ScreenHost implements Keys.Window {
     private final TickPace pace = new TickPace();
     private final Toasts toasts;
     private final WindowSize size;
-    private final RewindController lookBack;
+    private final ReplayController replays;
     private final LeaveConfirmation departure = new LeaveConfirmation(this, Platform::runLater);
     private final Connection connection;
     private final Scene scene;
@@ -107,18 +107,17 @@ public class MainWindow extends ScreenHost implements Keys.Window {
         this.readOnly = readOnly;
         pump = new Pump(clock, Platform::runLater, this::onTick, this::onPumpFailure);
         toasts = new Toasts(clock);
-        lookBack = new RewindController(this, toasts, Platform::runLater);
+        replays = new ReplayController(this, () -> start == null && inFront().id() == ScreenId.CLUSTER);
         givenPassphrase = cluster -> settings.withCluster(cluster).words();
         preferences = new SimpleObjectProperty<>(store.load());
         connection = new Connection(this, source, pump, departure, feed, settings);
         AuctionsScreen auctions = new AuctionsScreen();
-        Bars bars = new Bars(this, new TopBar(this, this::help), new ReplayBar(election -> past().show(election), null));
+        Bars bars = new Bars(this, new TopBar(this, this::help), new ReplayBar(election -> past().show(election)));
         bars.addEventBar(new EventBar(this, auctions.saleControls(), this::help));
         StackPane.setAlignment(toasts, Pos.BOTTOM_LEFT);
         bars.keepAboveBanners(toasts);
         content = new BorderPane(frame(bars, toasts), null, null, null, rail);
         content.setMinSize(0, 0);
-        lookBack.attachTo(content);
         root = new StackPane(content);
         root.getStyleClass().add("gavel");
         scene = new Scene(root, 1_440, 900);
@@ -149,7 +148,7 @@ public class MainWindow extends ScreenHost implements Keys.Window {
     }
 
     private Node frontRoot() {
-        return start != null ? start.root() : lookBack.frontRoot().orElse(rootInFront());
+        return start != null ? start.root() : rootInFront();
     }
 
     /** Makes the start screen search only this network. */
@@ -200,7 +199,6 @@ public class MainWindow extends ScreenHost implements Keys.Window {
     public void close() {
         if (!closed) {
             closed = true;
-            lookBack.close();
             pump.close();
             closeScreens();
             connection.close();
@@ -227,7 +225,7 @@ public class MainWindow extends ScreenHost implements Keys.Window {
         phones.set(phoneWatcher.update(!tick.view().nodes().isEmpty(), tick.view().nowMs()));
         connection.watchEvent(tick.view(), phones.get().directory());
         MoneyFormat.use(event().map(EventStatus::profile).orElse(phones.get().directory().event()));
-        lookBack.record(tick);
+        replays.record(tick);
         showTitle();
         dispatch(tick);
         if (tick.view().group(keptAuction).isPresent()) {
@@ -247,7 +245,7 @@ public class MainWindow extends ScreenHost implements Keys.Window {
 
     /** Simulations, replays and lessons move by themselves, without an event of the live cluster. */
     private void setPace(Tick tick) {
-        boolean plays = feed().mode() != FeedMode.LIVE || inFront().id() == ScreenId.LEARN || lookBack.frontRoot().isPresent();
+        boolean plays = feed().mode() != FeedMode.LIVE || inFront().id() == ScreenId.LEARN;
         if (plays || tick.reset() || !tick.events().isEmpty() || tick.view().elections().scene().isShown()) {
             pace.onActivity();
         }
@@ -350,12 +348,9 @@ public class MainWindow extends ScreenHost implements Keys.Window {
     @Override
     public void open(ScreenId id) {
         leaveStart();
-        boolean past = lookBack.open(id);
         rail.select(id);
         toasts.keepClearOf(id);
-        if (!past) {
-            bringForward(id);
-        }
+        bringForward(id);
     }
 
     @Override
@@ -364,8 +359,8 @@ public class MainWindow extends ScreenHost implements Keys.Window {
     }
 
     @Override
-    public Rewind past() {
-        return lookBack;
+    public Replays past() {
+        return replays;
     }
 
     /** The same with a file that this screen is to open. */
@@ -423,17 +418,12 @@ public class MainWindow extends ScreenHost implements Keys.Window {
 
     @Override
     public Screen front() {
-        return lookBack.front().orElse(inFront());
+        return inFront();
     }
 
     @Override
     public void letters(IntUnaryOperator change) {
         preferences.set(preferences.get().withFontPx(change.applyAsInt(preferences.get().fontPx())));
-    }
-
-    @Override
-    public ClusterFeed shownFeed() {
-        return lookBack.feed().orElse(feed());
     }
 
     @Override

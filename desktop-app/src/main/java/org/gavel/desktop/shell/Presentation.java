@@ -106,9 +106,6 @@ final class Presentation {
         switch (event.getCode()) {
             case B, PERIOD -> mark(BLACK, !wasBlack);
             case ESCAPE -> {
-                if (!wasBlack && window.shownFeed() != window.feed()) {
-                    return false;
-                }
                 if (!wasBlack) {
                     stage.setFullScreen(false);
                 }
@@ -135,8 +132,8 @@ final class Presentation {
             // This screen does not show the cluster, and the remote must not leave a lesson.
             return;
         }
-        ReplayControls replay = ReplayControls.of(window.shownFeed()).orElse(null);
-        SimulationControls simulation = window.shownFeed().simulation().orElse(null);
+        ReplayControls replay = ReplayControls.of(window.feed()).orElse(null);
+        SimulationControls simulation = window.feed().simulation().orElse(null);
         if (replay != null) {
             replay.step(forward);
         } else if (simulation == null) {
@@ -149,8 +146,8 @@ final class Presentation {
     }
 
     private void pause() {
-        ReplayControls.of(window.shownFeed()).ifPresent(replay -> replay.play(!replay.playing()));
-        window.shownFeed()
+        ReplayControls.of(window.feed()).ifPresent(replay -> replay.play(!replay.playing()));
+        window.feed()
                 .simulation()
                 .ifPresent(simulation -> simulation.paused(!simulation.dials().paused()));
     }

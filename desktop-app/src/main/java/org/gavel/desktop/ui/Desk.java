@@ -124,7 +124,7 @@ public interface Desk {
     /** Asks for a file, and writes this there. */
     void export(NotesPart part);
 
-    Rewind past();
+    Replays past();
 
     UserFaults userFaults();
 

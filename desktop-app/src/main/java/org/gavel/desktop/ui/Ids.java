@@ -18,7 +18,6 @@ public final class Ids {
     public static final String WORDS_SHEET = "words-sheet";
     public static final String HELP_SHEET = "help-sheet";
     public static final String REPLAY_BAR = "replay-bar";
-    public static final String REPLAY_LEAVE = "replay-leave";
     public static final String REPLAY_PLAY = "replay-play";
     public static final String REPLAY_BACK = "replay-back";
     public static final String REPLAY_STEP = "replay-step";

@@ -513,7 +513,7 @@ class ClusterModelTest {
         ClusterView view = view();
         assertThat(view.elections().all()).extracting(Election::sentence)
             .containsExactly("birch crashed. cedar (deef) took over as manager in 200 ms (highest ID of 4 candidates, 4 messages).");
-        assertThat(view.elections().latest().orElseThrow().steps()).extracting(Step::stage).containsSubsequence(Stage.values());
+        assertThat(view.elections().latest().orElseThrow().steps()).extracting(Step::stage).containsSubsequence(Stage.OF_ELECTION);
         assertThat(view.elections().lastOf(Statuses.uid(4))).isEqualTo(view.elections().latest());
         assertThat(view.elections().scripts()).isEmpty();
     }

@@ -135,10 +135,9 @@ final class Tour {
         studio.watch(2_000);
         take("result");
         studio.press("election-replay");
-        TestWindow.await("the replay is shown", () -> studio.shows(Ids.REPLAY_LEAVE));
         pauseAtDiscard();
         take("replay");
-        TestWindow.run(studio.app().past()::leave);
+        studio.press("election-skip");
     }
 
     private void pauseAtDiscard() {

@@ -43,7 +43,8 @@ public record ElectionScript(
         Nomination nomination,
         long formerEpoch,
         long endedMs,
-        List<Step> steps) {
+        List<Step> steps)
+        implements Script {
     /** Returns this script with the steps of the election's story. */
     ElectionScript toldBy(Election story) {
         ElectionEvidence evidence = new ElectionEvidence(group, former, leader, story.events());
@@ -65,6 +66,7 @@ public record ElectionScript(
                 story.steps());
     }
 
+    @Override
     public boolean isFinished() {
         return !leader.isNobody();
     }

@@ -89,15 +89,16 @@ final class ActivityCard {
         String time = TIME.format(Instant.ofEpochMilli(entry.atMs()));
         HBox first = line(headline, Labels.untruncated(time, "caption"));
         HBox second = line(Labels.wrapping(ReadingOrder.leftToRight(entry.detail()), "caption"));
-        if (entry.election() != null) {
+        if (entry.election() != null || entry.story() != null) {
             Button replay = new Button("Replay");
             replay.getStyleClass().addAll("link", "activity-replay");
             replay.setMinWidth(Button.USE_PREF_SIZE);
-            replay.setAccessibleText("Replay the election in which " + entry.headline());
-            replay.setOnAction(event -> desk.past().show(entry.election()));
+            replay.setAccessibleText(
+                    (entry.election() == null ? "Replay: " : "Replay the election in which ") + entry.headline());
+            replay.setOnAction(event -> replay(entry));
             second.getChildren().add(replay);
         }
-        Visibility.show(!entry.detail().isEmpty(), second);
+        Visibility.show(!entry.detail().isEmpty() || entry.story() != null, second);
         VBox words = new VBox(first, second);
         words.getStyleClass().add("activity-words");
         HBox.setHgrow(words, Priority.ALWAYS);
@@ -108,6 +109,14 @@ final class ActivityCard {
         row.setAccessibleRole(AccessibleRole.TEXT);
         row.setAccessibleText(entry.headline() + ". " + entry.detail() + ". " + time);
         return row;
+    }
+
+    private void replay(ActivityEntry entry) {
+        if (entry.election() == null) {
+            desk.past().show(entry.story());
+        } else {
+            desk.past().show(entry.election());
+        }
     }
 
     private static HBox line(Region growing, Node... others) {
@@ -126,6 +135,8 @@ final class ActivityCard {
             case AUCTIONEER -> new RoleMark(RoleMark.Kind.AUCTIONEER);
             case DOWN -> new RoleMark(RoleMark.Kind.CRASHED);
             case UP -> new FontIcon(Feather.PLUS);
+            case FOLLOWER -> new RoleMark(RoleMark.Kind.FOLLOWER);
+            case BIDDER -> new FontIcon(Feather.USER);
             case FAULT -> new FontIcon(Feather.ZAP);
             case PAUSED -> new FontIcon(Feather.PAUSE);
             case STARTED -> new FontIcon(Feather.PLAY);

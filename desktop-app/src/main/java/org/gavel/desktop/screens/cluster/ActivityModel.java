@@ -13,6 +13,8 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.model.faults.UserFaults;
+import org.gavel.desktop.model.story.Story;
+import org.gavel.desktop.model.story.StoryKind;
 import org.gavel.desktop.screens.cluster.ActivityEntry.Kind;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
@@ -94,14 +96,22 @@ final class ActivityModel {
      * @param bids the accepted bids of the auction beside the ring, newest first
      */
     List<ActivityEntry> entries(
-            ClusterView view, List<BoardLine> board, List<BidPanel.Bid> bids, List<UserFaults.Fault> faults) {
+            ClusterView view,
+            List<BoardLine> board,
+            List<BidPanel.Bid> bids,
+            List<UserFaults.Fault> faults,
+            StoryLines stories) {
         List<ActivityEntry> entries = new ArrayList<>();
         Map<Long, String> titles = new HashMap<>();
+        Map<Long, Story> starts = new HashMap<>();
         for (AuctionInfo auction : auctions(view)) {
             String title = auction.title() == null ? auction.auctionId() : auction.title();
             titles.put(auction.group(), title);
+            stories.last(StoryKind.AUCTION_STARTS, auction.auctionId())
+                    .ifPresent(story -> starts.put(auction.group(), story));
             if (endedMs.containsKey(auction.group())) {
-                entries.add(ended(auction, title, board));
+                entries.add(ended(auction, title, board)
+                        .replaying(stories.last(StoryKind.AUCTION_ENDS, auction.auctionId())));
             }
         }
         entries.addAll(pauses.entries());
@@ -109,17 +119,23 @@ final class ActivityModel {
         for (int i = elections.size() - 1; i >= Math.max(0, elections.size() - ENTRIES_MAX); i--) {
             entries.add(leader(elections.get(i), view, titles));
         }
-        entries.addAll(NodeActivity.entries(view, joinedMs, board));
-        startedMs.forEach((group, atMs) -> entries.add(new ActivityEntry(
-                atMs, Kind.STARTED, "Auction started", "", "", titles.getOrDefault(group, ""), null)));
-        faults.forEach(
-                fault -> entries.add(new ActivityEntry(fault.atMs(), Kind.FAULT, fault.text(), "", "", "", null)));
+        entries.addAll(NodeActivity.entries(view, joinedMs, board, stories));
+        entries.addAll(stories.entries());
+        starts.values().forEach(story -> entries.add(ActivityEntry.of(Kind.STARTED, story)));
+        startedMs.forEach((group, atMs) -> {
+            if (!starts.containsKey(group)) {
+                entries.add(ActivityEntry.of(
+                        atMs, Kind.STARTED, "Auction started", "", "", titles.getOrDefault(group, "")));
+            }
+        });
+        faults.forEach(fault -> entries.add(ActivityEntry.of(fault.atMs(), Kind.FAULT, fault.text(), "", "", "")));
         entries.sort(Comparator.comparingLong(ActivityEntry::atMs).reversed());
-        return withBids(entries, bids).stream().limit(ENTRIES_MAX).toList();
+        return withBids(entries, bids, stories).stream().limit(ENTRIES_MAX).toList();
     }
 
     /** Bids in a row share a line, because they would otherwise push elections and crashes off the list. */
-    private static List<ActivityEntry> withBids(List<ActivityEntry> others, List<BidPanel.Bid> bids) {
+    private static List<ActivityEntry> withBids(
+            List<ActivityEntry> others, List<BidPanel.Bid> bids, StoryLines stories) {
         List<ActivityEntry> entries = new ArrayList<>();
         int next = 0;
         for (ActivityEntry other : others) {
@@ -127,11 +143,17 @@ final class ActivityModel {
             while (next < bids.size() && bids.get(next).atMs() >= other.atMs()) {
                 next++;
             }
-            bidsInARow(bids, first, next).ifPresent(entries::add);
+            addBids(entries, bids, first, next, stories);
             entries.add(other);
         }
-        bidsInARow(bids, next, bids.size()).ifPresent(entries::add);
+        addBids(entries, bids, next, bids.size(), stories);
         return entries;
+    }
+
+    private static void addBids(
+            List<ActivityEntry> entries, List<BidPanel.Bid> bids, int from, int to, StoryLines stories) {
+        bidsInARow(bids, from, to)
+                .ifPresent(line -> entries.add(line.replaying(stories.ofBids(bids.subList(from, to)))));
     }
 
     private static Optional<ActivityEntry> bidsInARow(List<BidPanel.Bid> bids, int from, int to) {
@@ -141,13 +163,13 @@ final class ActivityModel {
         BidPanel.Bid last = bids.get(from);
         String count = (to == BidPanel.BIDS_MAX ? "At least " : "") + (to - from) + " bids, up to ";
         String detail = last.own() ? "The last one is yours" : "The last one is from " + last.bidder();
-        return Optional.of(new ActivityEntry(last.atMs(), Kind.BID, count, last.amount(), "", detail, null));
+        return Optional.of(ActivityEntry.of(last.atMs(), Kind.BID, count, last.amount(), "", detail));
     }
 
     private static ActivityEntry bid(BidPanel.Bid bid) {
         String who = bid.own() ? "You" : bid.bidder();
-        return new ActivityEntry(
-                bid.atMs(), Kind.BID, who + " bid ", bid.amount(), "", "Accepted and stored by a majority", null);
+        return ActivityEntry.of(
+                bid.atMs(), Kind.BID, who + " bid ", bid.amount(), "", "Accepted and stored by a majority");
     }
 
     private ActivityEntry ended(AuctionInfo auction, String title, List<BoardLine> board) {
@@ -157,7 +179,7 @@ final class ActivityModel {
                 .map(line -> title + ", sold to " + line.leader() + " for " + line.price())
                 .findFirst()
                 .orElse(title);
-        return new ActivityEntry(endedMs.get(auction.group()), Kind.ENDED, "Auction ended", "", "", detail, null);
+        return ActivityEntry.of(endedMs.get(auction.group()), Kind.ENDED, "Auction ended", "", "", detail);
     }
 
     /** Explains why the previous auctioneer did not win, if it is running again and has the higher ID. */
@@ -205,6 +227,7 @@ final class ActivityModel {
                 view.nameOf(account.leader()),
                 isTimed ? " took over after " + time : " became " + office,
                 detail,
-                election);
+                election,
+                null);
     }
 }

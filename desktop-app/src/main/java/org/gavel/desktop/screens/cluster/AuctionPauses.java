@@ -64,7 +64,7 @@ final class AuctionPauses {
                 + (seenServing.contains(auction.group())
                         ? ""
                         : "; this began earlier, while this app was not watching");
-        entries.addFirst(new ActivityEntry(tick.view().nowMs(), kind, headline, "", "", detail, null));
+        entries.addFirst(ActivityEntry.of(tick.view().nowMs(), kind, headline, "", "", detail));
         if (entries.size() > ActivityModel.ENTRIES_MAX) {
             entries.removeLast();
         }

@@ -31,7 +31,7 @@ import org.gavel.protocol.identity.Uid;
 
 /**
  * The Cluster screen. A slot of fixed height is above the ring, and the side panel is beside it. The slot shows a step,
- * a power cut, an election, the news or the guide.
+ * a power cut, a story, the news or the guide.
  */
 public final class ClusterScreen implements Screen {
     private static final PseudoClass NARROW = PseudoClass.getPseudoClass("narrow");
@@ -106,6 +106,7 @@ public final class ClusterScreen implements Screen {
         root = Fxml.load(this, "cluster.fxml");
         actions = new NodeActions(desk, uid -> guide.onKilled(uid));
         election = ElectionPanel.forCluster(desk);
+        desk.past().playIn(election);
         power = new PowerPanel(desk);
         guide = new Guide(desk, bids, actions);
         news = new NewsCard(desk, actions, this::openGuide);
@@ -193,12 +194,13 @@ public final class ClusterScreen implements Screen {
     }
 
     private void present(ClusterView live) {
+        election.update(desk.past().stories());
         presented = election.present(live);
         // The manager of a starting cluster hands over to each higher ID that joins, which must not hide the guide.
         boolean startingUp = guide.isAtStart() && election.isWithoutFailure();
         boolean wasStepping = instant != null;
         followSimulation();
-        if ((power.isWanted() || startingUp || instant != null) && election.wantsSlot()) {
+        if ((power.isWanted() || startingUp || instant != null) && election.wantsSlot() && !election.isRequested()) {
             // Another card covers the captions, so the ring must not play the election.
             election.skip();
             election.dismissResult();
@@ -218,7 +220,7 @@ public final class ClusterScreen implements Screen {
         instant = desk.feed()
                 .simulation()
                 .flatMap(SimulationControls::instant)
-                .filter(now -> !presented.nodes().isEmpty())
+                .filter(now -> !presented.nodes().isEmpty() && !election.isRequested())
                 .filter(now -> wasStepping || !election.isPresenting() || !(now.report() instanceof StepReport.Paused))
                 .orElse(null);
         if (wasStepping != (instant != null)) {
@@ -272,6 +274,9 @@ public final class ClusterScreen implements Screen {
                 && !presented.power().isCut();
         if (guideInFront) {
             return guide.node();
+        }
+        if (election.isRequested()) {
+            return election.slot();
         }
         if (power.isWanted()
                 && (!fault || presented.power().isCut() || presented.power().isStarting())) {

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.cluster;
 import java.util.Optional;
 import javafx.scene.Node;
 import org.gavel.desktop.model.ClusterView;
+import org.gavel.desktop.model.story.StoryKind;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
@@ -66,8 +67,14 @@ final class Guide {
 
     private void perform(GuideModel.Task task) {
         switch (task) {
-            case START -> bids.startSample();
-            case BID -> bids.bidMinimum();
+            case START -> {
+                desk.past().expect(StoryKind.AUCTION_STARTS);
+                bids.startSample();
+            }
+            case BID -> {
+                desk.past().expect(StoryKind.BID);
+                bids.bidMinimum();
+            }
             case KILL -> model.auctioneer().ifPresent(node -> actions.perform(NodeAction.KILL, node.uid()));
         }
     }

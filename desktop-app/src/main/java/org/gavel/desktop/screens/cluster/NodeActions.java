@@ -19,6 +19,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.InjectedFaults;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.story.StoryKind;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.protocol.identity.Uid;
@@ -98,6 +99,7 @@ final class NodeActions {
 
     /** Starts one more node, and reports the result. With {@link Uid#NOBODY}, it may have any ID. */
     void addNode(Uid wanted) {
+        desk.past().expect(StoryKind.NODE_JOINS);
         desk.noteFault("You added " + (wanted.isNobody() ? "a node" : "the node " + wanted.shortForm()), desk.feed().nodes().startNode(wanted))
             .whenCompleteAsync((uid, failure) -> desk.notify(failure == null
             ? Notice.of("Node started", uid.shortForm() + " is joining the ring")

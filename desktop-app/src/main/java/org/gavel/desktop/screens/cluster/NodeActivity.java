@@ -4,11 +4,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeEpisode;
 import org.gavel.desktop.model.NodeSituation;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Role;
+import org.gavel.desktop.model.story.Story;
 import org.gavel.desktop.screens.cluster.ActivityEntry.Kind;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.identity.Uid;
@@ -30,7 +32,8 @@ final class NodeActivity {
     private NodeActivity() {}
 
     /** Returns the entries, newest first. */
-    static List<ActivityEntry> entries(ClusterView view, Map<Uid, Long> joinedMs, List<BoardLine> board) {
+    static List<ActivityEntry> entries(
+            ClusterView view, Map<Uid, Long> joinedMs, List<BoardLine> board, StoryLines stories) {
         List<NodeEpisode> all = view.episodes();
         List<Change> changes = new ArrayList<>();
         for (NodeEpisode episode : all.subList(Math.max(0, all.size() - EPISODES_MAX), all.size())) {
@@ -38,17 +41,17 @@ final class NodeActivity {
             if (!episode.name().isEmpty()) {
                 String was = episode.before() == null ? "" : "It was " + duties(episode.before(), board);
                 String words = " " + episode.predicate(false);
-                ActivityEntry down = new ActivityEntry(episode.fromMs(), Kind.DOWN, "", name, words, was, null);
+                ActivityEntry down = ActivityEntry.of(episode.fromMs(), Kind.DOWN, "", name, words, was);
                 changes.add(new Change(down, " " + episode.predicate(true)));
                 if (!episode.isOpen()) {
-                    changes.add(up(episode.untilMs(), episode.node(), name, " responded again"));
+                    changes.add(up(episode.untilMs(), episode.node(), name, " responded again", stories));
                 }
             }
         }
         joinedMs.forEach((uid, atMs) -> view.node(uid)
                 .filter(node -> atMs <= view.nowMs())
                 .filter(node -> all.stream().noneMatch(one -> one.node().equals(uid) && one.fromMs() <= atMs))
-                .ifPresent(node -> changes.add(up(atMs, uid, node.name(), " joined the ring"))));
+                .ifPresent(node -> changes.add(up(atMs, uid, node.name(), " joined the ring", stories))));
         changes.sort(Comparator.comparingLong(Change::atMs));
 
         List<ActivityEntry> entries = new ArrayList<>();
@@ -64,9 +67,11 @@ final class NodeActivity {
         return entries;
     }
 
-    private static Change up(long atMs, Uid node, String name, String words) {
+    private static Change up(long atMs, Uid node, String name, String words, StoryLines stories) {
+        Optional<Story> story = stories.joining(node, atMs);
+        String detail = story.map(told -> told.summary().detail()).orElse("Its ID is " + node.shortForm());
         return new Change(
-                new ActivityEntry(atMs, Kind.UP, "", name, words, "Its ID is " + node.shortForm(), null), words);
+                ActivityEntry.of(atMs, Kind.UP, "", name, words, detail).replaying(story), words);
     }
 
     private static ActivityEntry together(List<Change> run) {
@@ -76,8 +81,8 @@ final class NodeActivity {
         String who = names.size() + " nodes";
         return names.size() == 1
                 ? first
-                : new ActivityEntry(
-                        first.atMs(), first.kind(), "", who, run.get(0).plural(), ClusterPhrases.list(names), null);
+                : ActivityEntry.of(
+                        first.atMs(), first.kind(), "", who, run.get(0).plural(), ClusterPhrases.list(names));
     }
 
     private static String duties(NodeSituation node, List<BoardLine> board) {

@@ -71,7 +71,7 @@ record VotesModel(
             List.of(),
             List.of(),
             "",
-            "This auction has ended, or none of its nodes is in reach.");
+            "No node in reach has this auction's log. It has ended, or has yet to begin.");
 
     /** @param auctionId the auction in focus, or an empty string for the manager's group */
     static VotesModel of(ClusterView view, String auctionId, MoneyFormat money) {

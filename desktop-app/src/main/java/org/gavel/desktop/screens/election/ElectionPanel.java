@@ -5,21 +5,24 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javafx.css.PseudoClass;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import org.gavel.desktop.model.ClusterView;
-import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.model.replay.ReplayControls;
+import org.gavel.desktop.model.story.Story;
+import org.gavel.desktop.model.story.StoryBook;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Replays;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
 
-/** Presents the elections of one ring: the step bar, the Tokens card and the result card. */
-public final class ElectionPanel {
+/** Presents the stories of one ring: the step bar, and an election's Tokens card and result card. */
+public final class ElectionPanel implements Replays.Theatre {
     private static final PseudoClass COMPACT = PseudoClass.getPseudoClass("compact");
     /** Below this width, in font sizes, buttons lose their labels. */
     private static final double COMPACT_BELOW_EM = 64;
@@ -60,7 +63,7 @@ public final class ElectionPanel {
         return new ElectionPanel(desk, false);
     }
 
-    /** Creates the panel of a lesson, which replays an election by itself because a lesson has no recording. */
+    /** Creates the panel of a lesson. */
     public static ElectionPanel forLesson(Desk desk) {
         return new ElectionPanel(desk, true);
     }
@@ -118,9 +121,13 @@ public final class ElectionPanel {
         return player.current().filter(any -> interlude == null);
     }
 
+    private boolean hasSteps() {
+        return onShow().isPresent() || player.told().isPresent();
+    }
+
     /** Returns the group whose result is on the card: an auction's ID, or an empty string for the manager's. */
     public Optional<String> groupOfResult() {
-        return player.outcome().filter(any -> onShow().isEmpty()).map(outcome -> outcome.script()
+        return player.outcome().filter(any -> !hasSteps()).map(outcome -> outcome.script()
                 .auctionId());
     }
 
@@ -136,7 +143,7 @@ public final class ElectionPanel {
 
     private void build() {
         steps = new StepBar(player, () -> draw(player.latest()));
-        result = new ResultCard(this::replay, player::dismissOutcome);
+        result = new ResultCard(this::repeat, player::dismissOutcome);
         tokens = new TokensCard();
         if (!inLesson) {
             tokens.offerLessons(() -> desk.open(ScreenId.LEARN));
@@ -163,9 +170,16 @@ public final class ElectionPanel {
         }
         fit();
         Optional<Playback> current = onShow();
-        Visibility.show(current.isPresent(), steps.root());
-        Visibility.show(current.isEmpty(), result.root());
-        if (current.isPresent()) {
+        Visibility.show(hasSteps(), steps.root());
+        Visibility.show(!hasSteps(), result.root());
+        steps.leavePaceToRecording(!inLesson
+                && !isRequested()
+                && ReplayControls.of(desk.feed())
+                        .filter(recording -> recording.positionMs() < recording.endMs())
+                        .isPresent());
+        if (player.told().isPresent()) {
+            steps.show(StepModel.of(player.told().get()));
+        } else if (current.isPresent()) {
             steps.show(StepModel.of(current.get(), view, isCompact()));
             tokens.show(TokensModel.of(current.get(), view));
         } else {
@@ -189,13 +203,31 @@ public final class ElectionPanel {
                 .orElse(script.auctionId());
     }
 
-    /** Replays the recording where there is one, so that the Timeline and the charts go back in time too. */
-    private void replay() {
+    private void repeat() {
         endInterlude();
-        Optional<Election> recorded = player.outcome()
-                .filter(outcome -> !inLesson)
-                .flatMap(outcome -> player.latest().elections().of(outcome.script()));
-        recorded.ifPresentOrElse(election -> desk.past().show(election), player::repeat);
+        player.repeat();
+    }
+
+    @Override
+    public void replay(ElectionScript script) {
+        endInterlude();
+        player.repeat(script);
+    }
+
+    @Override
+    public void play(Story story) {
+        endInterlude();
+        player.tell(story);
+    }
+
+    /** Lets the story on show grow with the events that have arrived since it began. */
+    public void update(StoryBook book) {
+        player.told().ifPresent(told -> book.find(told.script().id()).ifPresent(told::update));
+    }
+
+    /** Returns whether the user has asked for the steps on show, so that no other card may cover them. */
+    public boolean isRequested() {
+        return player.isRequested();
     }
 
     /** Forgets all elections, because the feed has changed or a lesson has begun. */
@@ -211,7 +243,9 @@ public final class ElectionPanel {
     }
 
     public boolean wantsSlot() {
-        return player.current().isPresent() || player.outcome().isPresent();
+        return player.current().isPresent()
+                || player.isRequested()
+                || player.outcome().isPresent();
     }
 
     /** Returns whether the election on show is over, and did not follow a leader's failure. */
@@ -275,14 +309,14 @@ public final class ElectionPanel {
 
     /** Handles the step bar's keys, and returns whether the key was one of them. */
     public boolean onKey(KeyEvent event) {
-        if (onShow().isEmpty()) {
+        if (!hasSteps() || event.getCode() == KeyCode.ESCAPE && !isRequested()) {
             return false;
         }
         switch (event.getCode()) {
-            case COMMA -> player.back();
-            case PERIOD -> player.forward();
+            case COMMA, PAGE_UP -> player.back();
+            case PERIOD, PAGE_DOWN -> player.forward();
             case P -> player.play(!player.isPlaying());
-            case S -> player.skip();
+            case S, ESCAPE -> player.skip();
             default -> {
                 return false;
             }

@@ -14,13 +14,15 @@ import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Stage;
+import org.gavel.desktop.model.story.Story;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.identity.Uid;
 
 /**
- * Plays the elections of one ring, one after the other, and returns the view as it is presented. It only decides what
- * is shown: the cluster and the bidding continue at their own pace. It runs on its own clock, so that it continues
- * while a simulation is paused. It knows no control.
+ * Plays the stories of one ring, and returns the view as it is presented. Elections play by themselves, one after the
+ * other. Any other story plays when it is asked for, and elections then wait. The player only decides what is shown:
+ * the cluster and the bidding continue at their own pace. It runs on its own clock, so that it continues while a
+ * simulation is paused. It knows no control.
  */
 final class ElectionPlayer {
     /** With more elections than this to be shown, the oldest that wait are skipped, so that the ring keeps up. */
@@ -77,6 +79,9 @@ final class ElectionPlayer {
     /** The outcome that is being played again, or null. */
     private Outcome repeated;
 
+    /** The story on show, if that is not an election; otherwise null. */
+    private StepCursor<Story> told;
+
     /**
      * A finished election.
      *
@@ -109,7 +114,7 @@ final class ElectionPlayer {
             }
         }
         admit(view);
-        if (view.power().isCut() && view.alive() == 0) {
+        if (view.power().isCut() && view.alive() == 0 && !isRequested()) {
             // No election matters while no node runs, and the nodes elect again when they start.
             choose();
             skipAll();
@@ -119,6 +124,11 @@ final class ElectionPlayer {
             current.waitFor(playing && !current.isStalled() ? Math.round(passedMs * pace.factor()) : 0);
             current.advance(passedMs * speed(), playing);
             if (current.isOver()) {
+                skip();
+            }
+        } else if (told != null) {
+            told.advance(passedMs * pace.factor(), playing);
+            if (told.isOver()) {
                 skip();
             }
         }
@@ -157,7 +167,7 @@ final class ElectionPlayer {
 
     /** Returns the feed's time of the step on show, or nothing while the ring shows the present. */
     OptionalLong shownMs() {
-        return isPresenting() ? OptionalLong.of(current.step().atMs()) : OptionalLong.empty();
+        return isPresenting() ? OptionalLong.of(cursor().step().atMs()) : OptionalLong.empty();
     }
 
     private boolean isOvertaken(Playback playback) {
@@ -211,7 +221,10 @@ final class ElectionPlayer {
 
         for (ElectionScript script : view.elections().scripts()) {
             // A leader that has only begun a new epoch leaves no change to show.
-            if (script.cause() == Cause.ITSELF || isInTheWay(script, view) || wouldCoverFailure(script)) {
+            if (script.cause() == Cause.ITSELF
+                    || isInTheWay(script, view)
+                    || wouldCoverFailure(script)
+                    || isPartOfStory(script)) {
                 settled.put(script.id(), true);
                 queue.removeIf(playback -> playback.script().id() == script.id());
             } else if (!settled.containsKey(script.id()) && !isUnfounded(script, view)) {
@@ -270,6 +283,12 @@ final class ElectionPlayer {
                 && (view.nowMs() <= focus.atMs() || !settled.containsKey(script.id()) && began(script) <= focus.atMs());
     }
 
+    private boolean isPartOfStory(ElectionScript script) {
+        return told != null
+                && told.script().election() != null
+                && told.script().election().isOf(script);
+    }
+
     private static long began(ElectionScript script) {
         return script.steps().get(0).atMs();
     }
@@ -292,7 +311,7 @@ final class ElectionPlayer {
 
     /** Keeps the current election on show, unless it has stalled and another one has steps to show. */
     private void choose() {
-        if (repeated != null) {
+        if (isRequested()) {
             return;
         }
         if (!queue.contains(current)) {
@@ -317,7 +336,7 @@ final class ElectionPlayer {
     /** Returns the latest view, or the cluster as it was at the current step. */
     ClusterView presented() {
         if (current == null) {
-            return latest;
+            return told == null ? latest : StoryProjection.at(told, still ? 1 : told.motion());
         }
         ClusterView instant = instant();
         if (seated != current || current.isStalled()) {
@@ -342,6 +361,21 @@ final class ElectionPlayer {
         return Optional.ofNullable(current);
     }
 
+    /** Returns the story on show, unless that is an election. */
+    Optional<StepCursor<Story>> told() {
+        return Optional.ofNullable(told);
+    }
+
+    /** Returns whether the user has asked for what is on show. */
+    boolean isRequested() {
+        return repeated != null || told != null;
+    }
+
+    /** Returns the position in whatever is on show, or null. */
+    private StepCursor<?> cursor() {
+        return told == null ? current : told;
+    }
+
     /** Returns the election whose result is due, until it is dismissed or replaced. */
     Optional<Outcome> outcome() {
         return Optional.ofNullable(outcome);
@@ -364,7 +398,7 @@ final class ElectionPlayer {
 
     /** Returns whether steps are still to be shown. An election that has stalled has none. */
     boolean isPresenting() {
-        return current != null && !current.isStalled();
+        return cursor() != null && !cursor().isStalled();
     }
 
     boolean isPlaying() {
@@ -408,28 +442,28 @@ final class ElectionPlayer {
 
     /** Shows the next step and pauses there. The step after the last is the result. */
     void forward() {
-        if (current != null && current.hasNext()) {
+        if (cursor() != null && cursor().hasNext()) {
             playing = false;
-            current.goTo(current.index() + 1);
-        } else if (current != null && current.script().isFinished()) {
+            cursor().goTo(cursor().index() + 1);
+        } else if (cursor() != null && cursor().script().isFinished()) {
             skip();
         }
     }
 
     /** Shows the previous step and pauses there. */
     void back() {
-        if (current != null) {
+        if (cursor() != null) {
             playing = false;
-            current.back();
+            cursor().back();
         }
     }
 
     /** Shows the first step of a stage, if the script has one, and pauses there. */
     void goTo(Stage stage) {
-        for (int i = 0; current != null && i < current.script().steps().size(); i++) {
-            if (current.script().steps().get(i).stage() == stage) {
+        for (int i = 0; cursor() != null && i < cursor().script().steps().size(); i++) {
+            if (cursor().script().steps().get(i).stage() == stage) {
                 playing = false;
-                current.goTo(i);
+                cursor().goTo(i);
                 return;
             }
         }
@@ -441,32 +475,51 @@ final class ElectionPlayer {
     }
 
     private void end(boolean wasPlayed) {
-        if (current == null) {
+        if (cursor() == null) {
             return;
         }
         queue.remove(current);
-        if (repeated == null && current.script().isFinished()) {
+        if (!isRequested() && current.script().isFinished()) {
             conclude(current.script(), wasPlayed);
         }
         current = null;
         repeated = null;
+        told = null;
         choose();
     }
 
     /** Ends the steps of all elections that are on show or waiting. */
     void skipAll() {
-        while (current != null) {
+        while (cursor() != null) {
             end(false);
         }
     }
 
-    /** Plays the election of the result card again, on the cluster as it was then. */
+    /** Plays the election of the result card again. */
     void repeat() {
-        if (outcome != null) {
-            repeated = outcome;
-            current = new Playback(outcome.script());
-            playing = true;
-        }
+        outcome().map(Outcome::script).ifPresent(this::repeat);
+    }
+
+    /** Plays a finished election on the cluster as it was then, and ends on its result card. */
+    void repeat(ElectionScript script) {
+        repeated = outcome()
+                .filter(shown -> shown.script().id() == script.id())
+                .orElse(new Outcome(script, instants.atEnd(script).orElse(latest)));
+        outcome = repeated;
+        concludedMs = lastMs;
+        settled.put(script.id(), true);
+        queue.removeIf(playback -> playback.script().id() == script.id());
+        current = new Playback(script);
+        told = null;
+        playing = true;
+    }
+
+    /** Plays a story in place of whatever is on show. An election that it interrupts continues afterwards. */
+    void tell(Story story) {
+        told = new StepCursor<>(story);
+        current = null;
+        repeated = null;
+        playing = true;
     }
 
     /** Returns for how long the result has been due. */
@@ -486,6 +539,7 @@ final class ElectionPlayer {
         current = null;
         outcome = null;
         repeated = null;
+        told = null;
         ownFaultUntilMs = Long.MIN_VALUE;
         latest = ClusterView.EMPTY;
     }

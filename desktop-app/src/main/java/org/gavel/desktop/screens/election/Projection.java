@@ -17,8 +17,10 @@ import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.model.election.ElectionScene;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.ElectionsView;
+import org.gavel.desktop.model.election.Exchange;
 import org.gavel.desktop.model.election.Flight;
 import org.gavel.desktop.model.election.Stage;
+import org.gavel.desktop.model.election.Step;
 import org.gavel.desktop.model.election.Step.Cast;
 import org.gavel.desktop.model.faults.Spares;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
@@ -58,14 +60,18 @@ final class Projection {
      * @param known the elections as they are known now, since a summary follows its election
      */
     static ClusterView held(ClusterView instant, List<Uid> seats, ElectionsView known, ElectionScript script) {
-        List<NodeView> nodes = instant.nodes().stream()
-                .sorted(Comparator.comparingInt(
-                        node -> seats.contains(node.uid()) ? seats.indexOf(node.uid()) : seats.size()))
-                .toList();
         List<Election> past = known.all().stream()
                 .filter(election -> election.atMs() <= instant.nowMs() || election.isOf(script))
                 .toList();
-        return instant.with(nodes, new ElectionsView(past, known.scripts(), ElectionScene.NONE));
+        return instant.with(seated(instant, seats), new ElectionsView(past, known.scripts(), ElectionScene.NONE));
+    }
+
+    /** Returns the view's nodes in the order of these seats, and any others after them. */
+    static List<NodeView> seated(ClusterView view, List<Uid> seats) {
+        return view.nodes().stream()
+                .sorted(Comparator.comparingInt(
+                        node -> seats.contains(node.uid()) ? seats.indexOf(node.uid()) : seats.size()))
+                .toList();
     }
 
     /** Returns the view as it is before an election that waits for its turn. */
@@ -88,12 +94,17 @@ final class Projection {
                 playback.step().stage(),
                 playback.step().cast(),
                 playback.isStalled());
-        List<TokenView> tokens = playback.step().flights().stream()
-                .filter(flight -> flight.isVisibleAt(motion) && !playback.isStalled())
-                .map(flight -> token(flight, flight.progressAt(motion)))
-                .toList();
+        List<TokenView> tokens = playback.isStalled() ? List.of() : tokens(playback.step(), motion);
         List<NodeView> nodes = projection.nodes();
         return projection.project(nodes, tokens, projection.scene(nodes, TokenWay.of(playback)));
+    }
+
+    /** Returns the step's messages where they are when this much of its motion is done. */
+    static List<TokenView> tokens(Step step, double motion) {
+        return step.flights().stream()
+                .filter(flight -> flight.isVisibleAt(motion))
+                .map(flight -> token(flight, flight.progressAt(motion)))
+                .toList();
     }
 
     private static TokenView token(Flight flight, double progress) {
@@ -345,7 +356,8 @@ final class Projection {
                 notes,
                 stage == Stage.SUSPECTED && !script.shutDown() ? script.former() : Uid.NOBODY,
                 !caughtUp,
-                way.legs());
+                way.legs(),
+                Exchange.NONE);
     }
 
     /** Returns the reason from the protocol's rule (protocol.md section 6), or nothing if it is not known. */

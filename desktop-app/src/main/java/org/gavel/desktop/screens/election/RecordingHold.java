@@ -14,7 +14,10 @@ final class RecordingHold {
 
     /** Call this on every frame, after the player has taken in the view. */
     void update(ReplayControls recording, ElectionPlayer player) {
-        ElectionScript script = player.current().map(Playback::script).orElse(null);
+        ElectionScript script = player.current()
+                .filter(any -> !player.isRequested())
+                .map(Playback::script)
+                .orElse(null);
         if (script != null && recording.positionMs() < recording.endMs()) {
             boolean over =
                     script.isFinished() && recording.positionMs() >= script.endedMs() + ElectionAccounts.SETTLE_MS;

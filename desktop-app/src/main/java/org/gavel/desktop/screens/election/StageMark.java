@@ -35,11 +35,12 @@ final class StageMark extends VBox {
     }
 
     void show(StepModel step) {
-        boolean done = stage.compareTo(step.stage()) < 0;
+        int place = step.order().indexOf(stage);
+        boolean done = place < step.order().indexOf(step.stage());
         boolean current = stage == step.stage();
         pseudoClassStateChanged(DONE, done);
         pseudoClassStateChanged(CURRENT, current);
-        name.setText((done ? "" : stage.ordinal() + 1 + "  ") + step.stages().get(stage.ordinal()));
+        name.setText((done ? "" : place + 1 + "  ") + step.stages().get(stage));
         name.setGraphic(done ? tick : null);
         fill.setMaxWidth(done ? Double.MAX_VALUE : current ? Math.round(track.getWidth() * step.progress()) : 0);
     }

@@ -14,15 +14,17 @@ import javafx.scene.layout.Region;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.ReadingOrder;
+import org.gavel.desktop.ui.Visibility;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 
-/** The card that shows the stages of an election, the current step's caption, and the player's controls. */
+/** The card that shows the stages of a story, the current step's caption, and the player's controls. */
 final class StepBar {
     private final ElectionPlayer player;
     private final Runnable redraw;
     private final Region root;
     private final List<StageMark> marks = new ArrayList<>();
+    private List<Stage> order = List.of();
     private final FontIcon playIcon = new FontIcon(Feather.PLAY);
 
     @FXML
@@ -61,20 +63,13 @@ final class StepBar {
         this.player = player;
         this.redraw = redraw;
         root = Fxml.load(this, "step-bar.fxml");
-        for (Stage stage : Stage.values()) {
-            StageMark mark = new StageMark(stage);
-            mark.setOnMouseClicked(event -> act(() -> player.goTo(stage)));
-            HBox.setHgrow(mark, Priority.ALWAYS);
-            marks.add(mark);
-        }
-        stages.getChildren().addAll(marks);
         back.setGraphic(new FontIcon(Feather.SKIP_BACK));
         play.setGraphic(playIcon);
         forward.setGraphic(new FontIcon(Feather.SKIP_FORWARD));
         wire(back, "Previous step (,)", player::back);
         wire(play, "Play or pause (P)", () -> player.play(!player.isPlaying()));
         wire(forward, "Next step (.)", player::forward);
-        wire(skip, "Skip to the result (S)", player::skip);
+        wire(skip, "Skip to the end (S)", player::skip);
         for (Pace choice : Pace.values()) {
             MenuItem item = new MenuItem(choice.label());
             item.setOnAction(event -> player.pace(choice));
@@ -96,7 +91,28 @@ final class StepBar {
         return root;
     }
 
+    /** Hides the bar's own pause button and speed menu, where a recording's bar has them. */
+    void leavePaceToRecording(boolean isLeft) {
+        Visibility.show(!isLeft, play);
+        Visibility.show(!isLeft, pace);
+    }
+
+    private void arrange(List<Stage> wanted) {
+        order = wanted;
+        marks.clear();
+        for (Stage stage : order) {
+            StageMark mark = new StageMark(stage);
+            mark.setOnMouseClicked(event -> act(() -> player.goTo(stage)));
+            HBox.setHgrow(mark, Priority.ALWAYS);
+            marks.add(mark);
+        }
+        stages.getChildren().setAll(marks);
+    }
+
     void show(StepModel step) {
+        if (!order.equals(step.order())) {
+            arrange(step.order());
+        }
         marks.forEach(mark -> mark.show(step));
         headline.setText(ReadingOrder.leftToRight(step.caption().headline()));
         detail.setText(ReadingOrder.leftToRight(step.caption().detail()));

@@ -1,16 +1,19 @@
 package org.gavel.desktop.screens.election;
 
-import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.model.election.Step.Caption;
+import org.gavel.desktop.model.story.Story;
 
 /**
  * What the step bar says at one moment.
  *
- * @param stages the names of the six stages
+ * @param stages the stages with their names, in order
  * @param stage the current stage
  * @param progress how much of the current stage is done, from 0 to 1
  * @param caption what happens in this step
@@ -19,7 +22,7 @@ import org.gavel.desktop.model.election.Step.Caption;
  * @param canGoOn whether there is a later step, or a result
  */
 record StepModel(
-        List<String> stages,
+        Map<Stage, String> stages,
         Stage stage,
         double progress,
         Caption caption,
@@ -36,15 +39,36 @@ record StepModel(
                 .map(duration -> "Slowed down: it took " + duration)
                 .orElse(playback.isStalled() ? "Not finished" : "Slowed down");
         return new StepModel(
-                Arrays.stream(Stage.values())
-                        .map(stage -> stage.title(script.cause(), script.shutDown(), script.isOfRing()))
-                        .toList(),
+                named(Stage.OF_ELECTION, stage -> stage.title(script.cause(), script.shutDown(), script.isOfRing())),
                 playback.step().stage(),
                 playback.stageProgress(),
                 playback.isStalled() ? stalled(playback) : playback.step().caption(),
                 timing,
                 playback.index() > 0,
                 playback.hasNext() || script.isFinished());
+    }
+
+    /** Describes a step of a story other than an election. */
+    static StepModel of(StepCursor<Story> position) {
+        return new StepModel(
+                named(position.script().stages(), Stage::title),
+                position.step().stage(),
+                position.stageProgress(),
+                position.step().caption(),
+                "Slowed down",
+                position.index() > 0,
+                true);
+    }
+
+    private static Map<Stage, String> named(List<Stage> stages, Function<Stage, String> title) {
+        Map<Stage, String> named = new LinkedHashMap<>();
+        stages.forEach(stage -> named.put(stage, title.apply(stage)));
+        return named;
+    }
+
+    /** Returns the stages in their order. */
+    List<Stage> order() {
+        return List.copyOf(stages.keySet());
     }
 
     private static Caption stalled(Playback playback) {
@@ -56,7 +80,7 @@ record StepModel(
                         "It starts when the other nodes give up on the "
                                 + playback.script().office() + ".");
             case TOKENS -> new Caption(headline, "No token has returned to its sender. The nodes keep trying.");
-            case NOMINATED, PROMISES, LEADER ->
+            default ->
                 new Caption(headline, "A nominee leads only with the promises of a majority. The nodes keep trying.");
         };
     }

@@ -1,8 +1,10 @@
 package org.gavel.desktop.screens.ring;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import javafx.geometry.Bounds;
 import javafx.scene.Group;
 import javafx.scene.shape.Polygon;
@@ -10,6 +12,7 @@ import javafx.scene.shape.Polyline;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.election.ElectionScene;
 import org.gavel.desktop.screens.ring.Arrows.Arrow;
+import org.gavel.protocol.identity.Uid;
 
 /** Draws an arrow from each node to its successor. */
 final class ArrowLayer extends Group {
@@ -20,7 +23,7 @@ final class ArrowLayer extends Group {
     void show(ClusterView view, Seating newSeating, Set<Mark> marks) {
         List<Seating.Circle> circles = newSeating.circles();
         List<Set<Arrow>> now = circles.stream()
-                .map(circle -> Arrows.drawn(view, circle.nodes()))
+                .map(circle -> withoutOutsiders(Arrows.drawn(view, circle.nodes()), circle.nodes(), view))
                 .toList();
         if (!now.get(0).isEmpty()) {
             ElectionScene scene = view.elections().scene();
@@ -37,6 +40,14 @@ final class ArrowLayer extends Group {
                 }
             }
         }
+    }
+
+    /** In the story of a node's joining, that node has no successor before the new view. */
+    private static Set<Arrow> withoutOutsiders(Set<Arrow> arrows, List<Uid> circle, ClusterView view) {
+        Set<Uid> outsiders = view.elections().scene().exchange().outsiders();
+        return arrows.stream()
+                .filter(arrow -> !outsiders.contains(circle.get(arrow.from())))
+                .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     /** Returns whether an arrow runs through a box. */

@@ -12,8 +12,8 @@ import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 
 /**
- * Plays the way of a bid at a readable pace: to the auctioneer, on to its followers, and back. Each hop stands for a
- * trace event, so a copy that never arrived or an answer that was never sent is not shown.
+ * Plays the way of a bid at a readable pace: to the auctioneer, on to its followers, and out to all bidders. Each hop
+ * stands for a trace event, so a copy that never arrived or an answer that was never sent is not shown.
  */
 final class BidJourneys {
     static final long HOP_MS = 550;
@@ -30,23 +30,27 @@ final class BidJourneys {
         BID,
         COPY,
         ACKNOWLEDGEMENT,
-        ANSWER
+        ANSWER,
+        /** The entry on its way to a bidder who has not sent it. */
+        MULTICAST
     }
 
     /**
      * A message on its way.
      *
-     * @param follower the other end of a copy or an acknowledgement; otherwise NOBODY
+     * @param party the follower, or the other bidder, at the end that is not the auctioneer; NOBODY for the bid's
+     *     sender
      * @param progress from 0 at the sender to 1 at the receiver
      */
-    record Hop(Leg leg, Uid follower, double progress) {}
+    record Hop(Leg leg, Uid party, double progress) {}
 
     /**
      * A journey at one moment.
      *
      * @param cents the amount; -1 until the command is committed, because it may not be a bid
      */
-    record Journey(Entry entry, String bidder, Uid auctioneer, long cents, boolean accepted, List<Hop> hops) {}
+    record Journey(
+            Entry entry, Uid client, String bidder, Uid auctioneer, long cents, boolean accepted, List<Hop> hops) {}
 
     /** The place of a command in an auction's log. */
     record Entry(long group, long index) {}
@@ -57,7 +61,7 @@ final class BidJourneys {
         private Map<Uid, Long> acknowledgedMs = new LinkedHashMap<>();
         private TraceEvent submitted;
         private long startMs;
-        private long answeredMs = -1;
+        private final Map<Uid, Long> deliveredMs = new LinkedHashMap<>();
         private long cents = -1;
         private boolean accepted;
     }
@@ -94,7 +98,7 @@ final class BidJourneys {
             }
             case APPEND_RECEIVED -> trace.copiedMs.putIfAbsent(event.node(), clockMs);
             case HELD_RECEIVED -> trace.acknowledgedMs.putIfAbsent(event.peer(), clockMs);
-            case DELIVERED_SENT -> trace.answeredMs = clockMs;
+            case DELIVERED_SENT -> trace.deliveredMs.putIfAbsent(event.peer(), clockMs);
             default -> readOutcome(event, trace);
         }
     }
@@ -131,7 +135,8 @@ final class BidJourneys {
                 List<Hop> hops = hops(trace, clockMs);
                 if (!hops.isEmpty() || clockMs < trace.startMs) {
                     TraceEvent bid = trace.submitted;
-                    journeys.add(new Journey(entry, bid.peerName(), bid.node(), trace.cents, trace.accepted, hops));
+                    journeys.add(new Journey(
+                            entry, bid.peer(), bid.peerName(), bid.node(), trace.cents, trace.accepted, hops));
                 }
             }
         });
@@ -145,24 +150,26 @@ final class BidJourneys {
         Map<Uid, Long> copiedMs = new HashMap<>();
         trace.copiedMs.forEach((follower, knownMs) ->
                 copiedMs.put(follower, add(hops, Leg.COPY, follower, Math.max(arrivedMs, knownMs), clockMs)));
-        long answerMs = Math.max(arrivedMs, trace.answeredMs);
+        long answeredMs = trace.deliveredMs.values().stream().findFirst().orElse(-1L);
+        long answerMs = Math.max(arrivedMs, answeredMs);
         for (Map.Entry<Uid, Long> known : trace.acknowledgedMs.entrySet()) {
             long startMs = Math.max(copiedMs.getOrDefault(known.getKey(), arrivedMs + HOP_MS), known.getValue());
             long endMs = add(hops, Leg.ACKNOWLEDGEMENT, known.getKey(), startMs, clockMs);
-            if (known.getValue() <= trace.answeredMs) {
+            if (known.getValue() <= answeredMs) {
                 answerMs = Math.max(answerMs, endMs);
             }
         }
-        if (trace.answeredMs >= 0) {
-            add(hops, Leg.ANSWER, Uid.NOBODY, answerMs, clockMs);
+        for (Uid client : trace.deliveredMs.keySet()) {
+            boolean isSender = client.equals(trace.submitted.peer());
+            add(hops, isSender ? Leg.ANSWER : Leg.MULTICAST, isSender ? Uid.NOBODY : client, answerMs, clockMs);
         }
         return hops;
     }
 
     /** Adds a hop if it is in flight, and returns the time of its end. */
-    private static long add(List<Hop> hops, Leg leg, Uid follower, long startMs, long clockMs) {
+    private static long add(List<Hop> hops, Leg leg, Uid party, long startMs, long clockMs) {
         if (clockMs >= startMs && clockMs < startMs + HOP_MS) {
-            hops.add(new Hop(leg, follower, (clockMs - startMs) / (double) HOP_MS));
+            hops.add(new Hop(leg, party, (clockMs - startMs) / (double) HOP_MS));
         }
         return startMs + HOP_MS;
     }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import javafx.geometry.BoundingBox;
 import javafx.geometry.Bounds;
@@ -24,13 +25,17 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.trace.TraceEvent;
 
-/** Draws the journeys of bids. The bidder appears at an edge, where it has a clear way to the auctioneer. */
+/**
+ * Draws the journeys of bids. A bidder without a figure beside the ring appears where it has a clear way to the
+ * auctioneer.
+ */
 final class BidLayer extends Group {
     /** The spacing in pixels of the points at which a line is tested for obstacles. */
     private static final double STEP = 6;
 
     private static final int NAME_MAX = 16;
 
+    private final BidderLayer bidders;
     private final BidJourneys journeys = new BidJourneys();
     private final Map<BidJourneys.Entry, Figure> figures = new HashMap<>();
     private ClusterView view = ClusterView.EMPTY;
@@ -39,6 +44,10 @@ final class BidLayer extends Group {
     private List<Bounds> names = List.of();
     private Seating seating;
     private boolean still;
+
+    BidLayer(BidderLayer bidders) {
+        this.bidders = bidders;
+    }
 
     void absorb(List<TraceEvent> events, long clockMs) {
         journeys.absorb(events, clockMs);
@@ -73,7 +82,7 @@ final class BidLayer extends Group {
             view.nodes().stream()
                     .map(NodeView::uid)
                     .filter(seating::has)
-                    .forEach(node -> occupied.add(box(seating.layout(node), seating.seat(node))));
+                    .forEach(node -> occupied.add(seating.box(node)));
         }
         for (Journey journey : playing) {
             if (seating.has(journey.auctioneer()) && !journey.hops().isEmpty()) {
@@ -163,13 +172,14 @@ final class BidLayer extends Group {
     private final class Figure {
         private final Group group = new Group();
         private final Pill bidder = new Pill();
-        /** The message to or from each follower. NOBODY stands for the bidder. */
+        /** The message to or from each follower and each other bidder. NOBODY stands for the bidder. */
         private final Map<Uid, Pill> pills = new HashMap<>();
 
         private final Uid auctioneer;
         private final MoneyFormat money;
-        private final Route fromBidder;
+        private final Route toBidder;
         private final Bounds place;
+        private final boolean isFloating;
         private long cents = -1;
         private String amount = "Bid";
 
@@ -185,27 +195,28 @@ final class BidLayer extends Group {
             String name = PlainText.line(journey.bidder());
             bidder.dress(name.length() > NAME_MAX ? name.substring(0, NAME_MAX - 1) + "…" : name, "bidder");
             int seat = seating.seat(auctioneer);
-            place = placeForBidder(bidder.getWidth(), bidder.getHeight(), layout, seat);
+            Optional<Bounds> own = bidders.place(journey.client());
+            isFloating = own.isEmpty();
+            place = own.orElseGet(() -> placeForBidder(bidder.getWidth(), bidder.getHeight(), layout, seat));
             double x = place.getCenterX();
             double y = place.getCenterY();
             bidder.centreAt(x, y);
-            fromBidder =
-                    Route.straight(x, y, layout.seatX(seat), layout.seatY(seat)).trimmed(0, layout.nodeRadius() * 1.1);
-            addLine(fromBidder);
+            toBidder = bidders.route(auctioneer, journey.client(), seating)
+                    .orElseGet(() -> Route.straight(layout.seatX(seat), layout.seatY(seat), x, y)
+                            .trimmed(layout.nodeRadius() * 1.1, 0));
+            addLine(toBidder);
         }
 
         /** A message is hidden while it passes a name. Labels can change after the bidder was placed. */
         void show(Journey journey, List<Bounds> occupied) {
-            bidder.setVisible(occupy(bidder, occupied));
+            bidder.setVisible(isFloating && occupy(bidder, occupied));
             if (journey.cents() != cents) {
                 cents = journey.cents();
                 amount = money.format(cents);
             }
             Set<Node> moving = new HashSet<>();
             for (Hop hop : journey.hops()) {
-                if (hop.follower().isNobody() || seating.onSameSide(auctioneer, hop.follower())) {
-                    moving.add(place(hop, journey.accepted()));
-                }
+                route(hop).ifPresent(route -> moving.add(place(hop, route, journey)));
             }
             pills.values()
                     .forEach(pill ->
@@ -217,22 +228,33 @@ final class BidLayer extends Group {
             return !box.intersects(place) && names.stream().noneMatch(box::intersects);
         }
 
-        private Pill place(Hop hop, boolean accepted) {
-            Route route = hop.follower().isNobody() ? fromBidder : seating.direct(auctioneer, hop.follower());
-            Pill pill = pills.get(hop.follower());
+        /** Returns the way of a message, if both its ends are in the picture. */
+        private Optional<Route> route(Hop hop) {
+            if (hop.leg() == Leg.MULTICAST) {
+                return bidders.route(auctioneer, hop.party(), seating);
+            }
+            return hop.party().isNobody()
+                    ? Optional.of(toBidder)
+                    : Optional.of(hop.party())
+                            .filter(follower -> seating.onSameSide(auctioneer, follower))
+                            .map(follower -> seating.direct(auctioneer, follower));
+        }
+
+        private Pill place(Hop hop, Route route, Journey journey) {
+            Pill pill = pills.get(hop.party());
             if (pill == null) {
                 pill = new Pill();
-                pills.put(hop.follower(), pill);
+                pills.put(hop.party(), pill);
                 group.getChildren().add(pill);
-                if (route != fromBidder) {
+                if (route != toBidder) {
                     addLine(route);
                 }
             }
-            boolean outward = hop.leg() == Leg.BID || hop.leg() == Leg.COPY;
-            String answer = hop.leg() == Leg.ACKNOWLEDGEMENT ? "Stored" : accepted ? "Accepted" : "Rejected";
-            pill.dress(outward ? amount : answer, outward ? "pill bid" : "pill acknowledgement");
+            boolean carriesBid = hop.leg() != Leg.ACKNOWLEDGEMENT && hop.leg() != Leg.ANSWER;
+            String answer = hop.leg() == Leg.ACKNOWLEDGEMENT ? "Stored" : journey.accepted() ? "Accepted" : "Rejected";
+            pill.dress(carriesBid ? amount : answer, carriesBid ? "pill bid" : "pill acknowledgement");
             double eased = still ? 0.5 : hop.progress() * hop.progress() * (3 - 2 * hop.progress());
-            double share = outward ? eased : 1 - eased;
+            double share = hop.leg() == Leg.BID || hop.leg() == Leg.ACKNOWLEDGEMENT ? 1 - eased : eased;
             pill.centreAt(route.x(share), route.y(share));
             return pill;
         }

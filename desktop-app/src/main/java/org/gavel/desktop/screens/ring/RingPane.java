@@ -27,6 +27,7 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.election.ElectionScene;
+import org.gavel.desktop.model.election.Exchange;
 import org.gavel.desktop.model.faults.DeposedLeader;
 import org.gavel.desktop.model.faults.Split;
 import org.gavel.desktop.model.preferences.Preferences;
@@ -64,7 +65,7 @@ public final class RingPane extends Pane {
     record OnShow(Set<Kind> kinds, Set<Mark> marks) {}
 
     /** Everything that the geometry depends on. */
-    private record Room(List<List<Uid>> sides, double width, double height, double fontPx) {}
+    private record Room(List<List<Uid>> sides, double width, double height, double fontPx, boolean hasBidders) {}
 
     private final Consumer<Uid> select;
     private final AppClock clock;
@@ -73,13 +74,15 @@ public final class RingPane extends Pane {
     private final PartitionLayer cuts = new PartitionLayer();
     private final Group figureLayer = new Group();
     private final PulseLayer pulses = new PulseLayer();
-    private final Group backdrop = new Group(cuts, pulses.lines(), links, figureLayer);
+    private final BidderLayer bidders = new BidderLayer();
+    private final TransferLayer transfers = new TransferLayer(bidders);
+    private final Group backdrop = new Group(cuts, pulses.lines(), links, transfers.lines(), figureLayer);
     private final ProbeLayer probes = new ProbeLayer();
     private final RingCentre centre = new RingCentre();
     /** The style sheet hides this where a bid panel shows the auction. */
     private final Group middle = new Group(centre);
 
-    private final BidLayer bids = new BidLayer();
+    private final BidLayer bids = new BidLayer(bidders);
     private final TokenLayer tokens = new TokenLayer();
     private final Pill replay = new Pill();
     private String replayAge = "";
@@ -123,11 +126,11 @@ public final class RingPane extends Pane {
         middle.getStyleClass().add("ring-middle");
         setMinSize(0, 0);
         setPrefSize(0, 0);
-        getChildren().addAll(backdrop, pulses, probes, middle, bids, tokens, replay);
+        getChildren().addAll(backdrop, pulses, probes, middle, bidders, bids, tokens, transfers, replay);
         replay.setVisible(false);
         replay.setId(Ids.Cluster.REPLAY_MARK);
         getChildren().forEach(layer -> layer.setManaged(false));
-        List.of(pulses.lines(), links, cuts, pulses, probes, bids, tokens, replay)
+        List.of(pulses.lines(), links, cuts, pulses, probes, bids, tokens, transfers, transfers.lines(), replay)
                 .forEach(layer -> layer.setMouseTransparent(true));
     }
 
@@ -248,6 +251,7 @@ public final class RingPane extends Pane {
             figureLayer.applyCss();
             List<Bounds> taken = new ArrayList<>(cuts.taken());
             taken.add(centreBounds());
+            taken.addAll(bidders.places());
             if (replay.isVisible()) {
                 taken.add(placeReplay());
             }
@@ -259,9 +263,13 @@ public final class RingPane extends Pane {
             }
             List<Bounds> names = new ArrayList<>(taken);
             names.remove(centreBounds());
+            bidders.avoid(names.stream()
+                    .filter(box -> !bidders.places().contains(box))
+                    .toList());
             bids.avoid(taken, names);
             probes.avoid(taken);
             tokens.avoid(names);
+            transfers.avoid(names);
             // A message that a label now covers must be hidden in this frame, not with the next tick.
             move();
         }
@@ -302,7 +310,14 @@ public final class RingPane extends Pane {
     private void draw() {
         Optional<Split> split = Split.of(view, partition);
         Focus focus = Focus.of(split.isPresent() ? asHeard(view) : view, chosen);
-        Room now = new Room(sides(split), getWidth(), getHeight(), fontPx);
+        Exchange exchange = view.elections().scene().exchange();
+        List<BidderLayer.Figure> clients = BidderFigures.of(view, focus.auctionId());
+        // A story needs its clients. Otherwise they give way where the nodes' names would no longer fit.
+        boolean hasBidders = !exchange.clients().isEmpty()
+                || !clients.isEmpty()
+                        && split.isEmpty()
+                        && getWidth() >= (readableWidthEm() + BidderLayer.WIDTH_EM) * fontPx;
+        Room now = new Room(sides(split), getWidth(), getHeight(), fontPx, hasBidders);
         if (!now.equals(room)) {
             boolean gliding = room != null
                     && room.width() == now.width()
@@ -336,6 +351,9 @@ public final class RingPane extends Pane {
         labelsStale |= replay.isVisible() != scene.past();
         replay.setVisible(scene.past());
         links.show(focus.view(), seating, marks);
+        labelsStale |= bidders.show(
+                hasBidders ? clients : List.of(), column(), seating.layout().em());
+        transfers.show(exchange, seating);
         cuts.show(split, account, seating);
         probes.show(detected, focus, seating, marks);
         tokens.show(view, seating, centreBounds(), still, marks);
@@ -346,6 +364,13 @@ public final class RingPane extends Pane {
         if (labelsStale || newText) {
             requestLayout();
         }
+    }
+
+    /** Returns the room of the bidders, at the right edge. */
+    private Bounds column() {
+        double em = RingLayout.fontFor(view.nodes().size(), room.height(), fontPx);
+        double width = room.hasBidders() ? Math.min(BidderLayer.WIDTH_EM * em, room.width() / 4) : 0;
+        return new BoundingBox(room.width() - width - (width > 0 ? REPLAY_MARGIN : 0), 0, width, room.height());
     }
 
     /** Returns the view in which every node that the app hears is alive, whatever the other side thinks of it. */
@@ -442,11 +467,12 @@ public final class RingPane extends Pane {
     }
 
     private void seat(boolean gliding) {
-        seating = new Seating(room.sides(), new BoundingBox(0, 0, room.width(), room.height()), fontPx);
+        seating = new Seating(room.sides(), new BoundingBox(0, 0, column().getMinX(), room.height()), fontPx);
         setStyle("-fx-font-size: " + seating.layout().em() + "px;");
         String messageFont = "-fx-font-size: " + seating.layout().messageEm() + "px;";
         tokens.setStyle(messageFont);
         bids.setStyle(messageFont);
+        transfers.setStyle(messageFont);
         // Figures that stay are not replaced, so that they keep the focus.
         figures.entrySet()
                 .removeIf(each ->

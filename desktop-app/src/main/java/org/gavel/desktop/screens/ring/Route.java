@@ -55,6 +55,19 @@ final class Route {
         return new Route(new double[] {fromX, toX}, new double[] {fromY, toY});
     }
 
+    /** Returns a curve whose middle lies this share of the distance to the side of the straight way. */
+    static Route bowed(double fromX, double fromY, double toX, double toY, double bow) {
+        double[] xs = new double[SAMPLES + 1];
+        double[] ys = new double[SAMPLES + 1];
+        for (int i = 0; i <= SAMPLES; i++) {
+            double t = i / (double) SAMPLES;
+            double aside = 4 * t * (1 - t) * bow;
+            xs[i] = fromX + (toX - fromX) * t - (toY - fromY) * aside;
+            ys[i] = fromY + (toY - fromY) * t + (toX - fromX) * aside;
+        }
+        return new Route(xs, ys);
+    }
+
     /** Returns the route of a link of the ring: the circle to a neighbour, and a curve inside it to any other. */
     static Route link(RingLayout layout, int from, int to) {
         return layout.clockwise(from, to) == 1

@@ -77,6 +77,14 @@ final class Seating {
         return homes.get(node).nodes().indexOf(node);
     }
 
+    /** Returns the square that a node's figure fills. */
+    Bounds box(Uid node) {
+        RingLayout ring = layout(node);
+        double radius = ring.nodeRadius();
+        return new BoundingBox(
+                ring.seatX(seat(node)) - radius, ring.seatY(seat(node)) - radius, 2 * radius, 2 * radius);
+    }
+
     /** Returns the route of a direct message within a side. It is straight unless that would touch other nodes. */
     Route direct(Uid from, Uid to) {
         return directRoutes.computeIfAbsent(List.of(from, to), key -> {

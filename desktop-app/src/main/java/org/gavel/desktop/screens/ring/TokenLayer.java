@@ -1,5 +1,6 @@
 package org.gavel.desktop.screens.ring;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import javafx.geometry.Bounds;
 import javafx.scene.Group;
+import javafx.scene.Node;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.TokenView;
 import org.gavel.desktop.model.election.ElectionScene;
@@ -84,10 +86,18 @@ final class TokenLayer extends Group {
         for (TokenFigure figure : figures.values()) {
             moving |= figure.move(elapsedMs);
         }
-        // A callout hides a waiting token whole, because half an ID would read as part of the comparison.
-        pills.getChildren()
-                .forEach(pill -> pill.setVisible(callouts.getChildren().stream()
-                        .noneMatch(callout -> ((Callout) callout).covers(pill.getBoundsInParent()))));
+        // A callout hides a waiting token whole, because half an ID would read as part of the comparison. Of two equal
+        // messages that arrive together, one stands for both.
+        List<Pill> visible = new ArrayList<>();
+        for (Node child : pills.getChildren()) {
+            Pill pill = (Pill) child;
+            Bounds box = pill.getBoundsInParent();
+            pill.setVisible(callouts.getChildren().stream().noneMatch(callout -> ((Callout) callout).covers(box))
+                    && visible.stream()
+                            .noneMatch(other ->
+                                    other.getText().equals(pill.getText()) && box.intersects(other.getBoundsInParent()))
+                    && (pill.getText().isEmpty() || visible.add(pill)));
+        }
         return moving;
     }
 

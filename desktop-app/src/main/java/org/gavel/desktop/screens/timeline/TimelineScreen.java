@@ -157,7 +157,7 @@ public final class TimelineScreen implements Screen {
             show();
         });
         logShown.selectedProperty().addListener((property, before, shown) -> showLog(shown));
-        desk.past().unrecordedElection().addListener((property, before, election) -> {
+        desk.past().unwatchedElection().addListener((property, before, election) -> {
             if (election != null) {
                 update();
                 select(TimelineEntry.of(election));

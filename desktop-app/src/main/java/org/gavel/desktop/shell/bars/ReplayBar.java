@@ -34,9 +34,8 @@ public final class ReplayBar extends HBox {
 
     /**
      * @param jump to an election
-     * @param back to the present that goes on meanwhile; null where there is none
      */
-    public ReplayBar(Consumer<Election> jump, Runnable back) {
+    public ReplayBar(Consumer<Election> jump) {
         super();
         setId(Ids.REPLAY_BAR);
         getStyleClass().addAll("simulation-bar", "replay-bar");
@@ -57,21 +56,8 @@ public final class ReplayBar extends HBox {
                 controls.seek(controls.beginMs() + now.longValue());
             }
         });
-        if (back != null) {
-            getChildren().add(back(back));
-        }
         getChildren().addAll(step(Feather.SKIP_BACK, Ids.REPLAY_BACK, "Previous event", false), play,
             step(Feather.SKIP_FORWARD, Ids.REPLAY_STEP, "Next event", true), way, at, speed());
-    }
-
-    private static Button back(Runnable back) {
-        Button button = new Button("Back to live", new FontIcon(Feather.CORNER_UP_LEFT));
-        button.setId(Ids.REPLAY_LEAVE);
-        button.getStyleClass().add("accent");
-        button.setMinWidth(USE_PREF_SIZE);
-        button.setTooltip(new Tooltip("Leave the replay and return to where you were (Esc)"));
-        button.setOnAction(event -> back.run());
-        return button;
     }
 
     private Button step(Feather icon, String id, String sentence, boolean forward) {

@@ -46,7 +46,7 @@ class ActivityModelTest {
         FeedFrame frame = feed.take();
         ClusterView view = cluster.absorb(frame);
         activity.absorb(new Tick(view, frame.events(), List.of(), frame.reset()));
-        return activity.entries(view, List.of(), bids, faults.all()).stream()
+        return activity.entries(view, List.of(), bids, faults.all(), StoryLines.NONE).stream()
                 .map(entry -> entry.headline() + " / " + entry.detail())
                 .toList();
     }

@@ -166,7 +166,7 @@ class NodeHistoryTest {
     }
 
     private List<ActivityEntry> activity() {
-        return activity.entries(watched.view(), List.of(), List.of(), List.of());
+        return activity.entries(watched.view(), List.of(), List.of(), List.of(), StoryLines.NONE);
     }
 
     private void run(long ms) {

@@ -68,7 +68,7 @@ final class WatchingUser {
     }
 
     List<ActivityEntry> activity() {
-        return activity.entries(view(), List.of(), List.of(), List.of());
+        return activity.entries(view(), List.of(), List.of(), List.of(), StoryLines.NONE);
     }
 
     void watch(long ms) {

@@ -107,7 +107,7 @@ class ElectionOrderTest {
                     .as("seed %d: the leaders that were shown", seed)
                     .contains(script.leader());
             if (delivery < 2) {
-                assertThat(frames.stages).as("seed %d", seed).containsSubsequence(Stage.values());
+                assertThat(frames.stages).as("seed %d", seed).containsSubsequence(Stage.OF_ELECTION);
                 assertThat(frames.promisedOnScreen)
                         .as("seed %d: promises in flight", seed)
                         .contains(script.leader());

@@ -18,7 +18,7 @@ class ReplayedShutdownTest {
         StepModel first = firstStepAfter(SimulatedNode::kill);
 
         assertThat(first.caption().headline()).endsWith("crashes");
-        assertThat(first.stages()).startsWith("Crash");
+        assertThat(first.stages().values()).startsWith("Crash");
     }
 
     @Test
@@ -26,7 +26,7 @@ class ReplayedShutdownTest {
         StepModel first = firstStepAfter(SimulatedNode::terminate);
 
         assertThat(first.caption().headline()).endsWith("shuts down");
-        assertThat(first.stages()).startsWith("Shutdown", "Notified");
+        assertThat(first.stages().values()).startsWith("Shutdown", "Notified");
     }
 
     @Test
@@ -36,7 +36,8 @@ class ReplayedShutdownTest {
             goToFirstStep(cluster);
             ElectionPlayer player = cluster.player();
             assertThat(StepModel.of(player.current().orElseThrow(), player.latest(), false)
-                            .stages())
+                            .stages()
+                            .values())
                     .startsWith("Handover", "Notified");
         }
     }

@@ -67,7 +67,7 @@ class RingTrafficTest {
     private List<Uid> followersOf(Leg leg) {
         return hops().stream()
                 .filter(hop -> hop.leg() == leg)
-                .map(Hop::follower)
+                .map(Hop::party)
                 .distinct()
                 .toList();
     }
@@ -127,7 +127,9 @@ class RingTrafficTest {
         frames.clear();
         tove.bid(AUCTION, 12_550);
         run(4_000);
-        assertThat(hops().stream().map(Hop::leg)).isSorted().contains(Leg.values());
+        assertThat(hops().stream().map(Hop::leg))
+                .isSorted()
+                .containsOnly(Leg.BID, Leg.COPY, Leg.ACKNOWLEDGEMENT, Leg.ANSWER);
         List<Uid> followers =
                 world.followers(AUCTION).stream().map(SimulatedNode::uid).toList();
         assertThat(followersOf(Leg.COPY)).containsExactlyInAnyOrderElementsOf(followers);
@@ -136,6 +138,18 @@ class RingTrafficTest {
                 .extracting(Journey::bidder, Journey::auctioneer, Journey::cents, Journey::accepted)
                 .containsExactly("tove", world.active(AUCTION).uid(), 12_550L, true);
         assertThat(bids.at(watched.view().nowMs())).isEmpty();
+    }
+
+    @Test
+    void shouldPlayABidOnToTheOtherBidders() {
+        SimulatedClient other = world.newClient("ulla");
+        other.join(AUCTION);
+        run(3_000);
+
+        tove.bid(AUCTION, 12_550);
+        run(4_000);
+
+        assertThat(followersOf(Leg.MULTICAST)).hasSize(1);
     }
 
     @Test

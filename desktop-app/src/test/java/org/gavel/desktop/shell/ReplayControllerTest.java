@@ -8,13 +8,9 @@ import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
-import javafx.scene.control.Slider;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
-import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.SimulatedFeed;
-import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
@@ -22,19 +18,27 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
-/** Tests going from an election's summary to its replay and back. */
+/** Tests going from an election's summary to its replay and back, in the one player. */
 @Tag("ci")
-class RewindControllerTest {
+class ReplayControllerTest {
+    private static final String STEPS = "election-steps";
+
     private final FxRobot robot = new FxRobot();
 
     private static String mode(TestWindow window) {
         return ((Label) window.window().scene().lookup("#" + Ids.MODE_CHIP)).getText();
+    }
+
+    private static boolean shows(TestWindow window, String id) {
+        Node node = window.window().scene().lookup("#" + id);
+        return node != null && Visibility.isVisible(node);
     }
 
     private static Optional<Uid> latestLeader(TestWindow window) {
@@ -59,7 +63,6 @@ class RewindControllerTest {
             TestWindow.run(
                     () -> ((TextField) window.window().scene().lookup("#" + Ids.Timeline.FILTER)).setText("amber"));
             TestWindow.run(() -> window.window().open(ScreenId.CLUSTER));
-            long beginMs = feed.nowMs();
             feed.pass(4_000);
             feed.happen(SampleElection.afterTheFirst(feed.nowMs() - 300, 5, 2));
             TestWindow.await(
@@ -68,43 +71,25 @@ class RewindControllerTest {
             TestWindow.run(() -> window.find("election-skip", Button.class).fire());
 
             TestWindow.run(() -> window.find("election-replay", Button.class).fire());
-            TestWindow.await(
-                    "the earlier ring",
-                    () -> mode(window).matches("Replay|Paused at .*")
-                            && window.window().scene().lookup("#" + Ids.Cluster.node(new Uid(0xF000_0000_0000_0001L)))
-                                    != null);
-            assertThat(feed.isClosed()).as("the live feed stays open").isFalse();
-            TestWindow.await(
-                    "it is marked on the bar", () -> window.window().scene().lookup(".election-mark") != null);
-            TestWindow.run(() -> {
-                Slider place = (Slider) window.window().scene().lookup("#" + Ids.REPLAY_SCRUB);
-                place.setValue(place.getMax());
-                Node mark = window.window().scene().lookup(".election-mark");
-                assertThat(mark.getAccessibleText()).startsWith("Election, ").contains("birch crashed");
-                mark.fireEvent(new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ENTER, false, false, false, false));
-            });
-            TestWindow.await("the mark seeks to before the election", () -> {
-                Slider place = (Slider) window.window().scene().lookup("#" + Ids.REPLAY_SCRUB);
-                return place.getValue() < place.getMax();
-            });
-            assertThat(window.window().view().get().nowMs()).isGreaterThan(beginMs);
+            TestWindow.await("its steps", () -> shows(window, STEPS));
+            assertThat(TestWindow.call(() -> mode(window))).isEqualTo("Live");
+            assertThat(TestWindow.call(() -> shows(window, Ids.REPLAY_BAR)))
+                    .as("a second pause button and speed menu")
+                    .isFalse();
 
             robot.push(KeyCode.ESCAPE);
-            TestWindow.await("the live view", () -> mode(window).equals("Live"));
-            robot.push(KeyCode.E);
-            TestWindow.await("the replay again", () -> mode(window).matches("Replay|Paused at .*"));
+            TestWindow.await("its result", () -> !shows(window, STEPS) && shows(window, "election-result"));
+            IntStream.range(0, 300).forEach(i -> pass(feed));
             TestWindow.run(() -> window.window().open(ScreenId.TIMELINE));
-            TestWindow.run(
-                    () -> window.window().scene().lookup("#" + Ids.Timeline.LOG).requestFocus());
-            robot.push(KeyCode.ESCAPE);
-            TestWindow.await(
-                    "the live view, from a focused list", () -> mode(window).equals("Live"));
+            TestWindow.run(() -> window.find(Ids.Timeline.LOG, Node.class).requestFocus());
             robot.push(KeyCode.E);
-            TestWindow.await("the last election, by its key", () -> mode(window).matches("Replay|Paused at .*"));
-            TestWindow.run(() -> window.window().open(ScreenId.AUCTIONS));
-            assertThat(TestWindow.call(() -> mode(window)))
-                    .as("bidding uses the live view")
-                    .isEqualTo("Live");
+            TestWindow.await(
+                    "the last election, with its age",
+                    () -> shows(window, STEPS)
+                            && window.find(Ids.Cluster.REPLAY_MARK, Label.class)
+                                    .getText()
+                                    .matches(".*, 1:\\d\\d min ago"));
+
             TestWindow.run(() -> window.window().open(ScreenId.TIMELINE));
             assertThat(TestWindow.call(
                             () -> ((TextField) window.window().scene().lookup("#" + Ids.Timeline.FILTER)).getText()))
@@ -113,26 +98,7 @@ class RewindControllerTest {
     }
 
     @Test
-    void shouldPauseASimulationDuringAReplay() {
-        SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 7, 3, new Uid(7), "mika");
-        try (TestWindow window = TestWindow.open(feed)) {
-            feed.speed(SimulatedFeed.SPEED_MAX);
-            TestWindow.await("the first election", () -> latestLeader(window).isPresent());
-            // The first election may end before the window starts to record, so the test replays a later one.
-            Uid first = TestWindow.call(() -> latestLeader(window)).orElseThrow();
-            feed.nodes().kill(first).join();
-            TestWindow.await("the next election", () -> !latestLeader(window).equals(Optional.of(first)));
-            robot.push(KeyCode.E);
-            TestWindow.await("playback is paused", () -> feed.dials().paused());
-            ClusterView then = window.window().view().get();
-            assertThat(then.elections().latest().orElseThrow().sentence()).contains("crashed");
-            TestWindow.run(() -> window.find(Ids.REPLAY_LEAVE, Button.class).fire());
-            TestWindow.await("playback resumes", () -> !feed.dials().paused());
-        }
-    }
-
-    @Test
-    void shouldReplayAnElectionAfterAStepBack() {
+    void shouldKeepTheRecordingAndTheElectionsEventsAfterAStepBack() {
         SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 7, 3, new Uid(7), "mika");
         try (TestWindow window = TestWindow.open(feed)) {
             MainWindow app = window.window();
@@ -153,7 +119,7 @@ class RewindControllerTest {
             TestWindow.pass(200);
             TestWindow.run(() -> app.past().election(true));
 
-            assertThat(TestWindow.call(() -> app.shownFeed().mode())).isEqualTo(FeedMode.REPLAY);
+            assertThat(TestWindow.call(() -> app.front().id())).isEqualTo(ScreenId.TIMELINE);
             assertThat(TestWindow.call(app.past().recorder()::events)).isEqualTo(heard);
         }
     }
