@@ -14,6 +14,7 @@ import javafx.scene.control.MenuItem;
 import org.gavel.desktop.export.PngFile;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.StartRequest;
@@ -68,7 +69,11 @@ class StoriesOnScreenTest {
     }
 
     private Optional<Button> replayOf(String headline) {
-        return studio.app().scene().getRoot().lookupAll(".activity-replay").stream()
+        return button(".activity-replay", headline);
+    }
+
+    private Optional<Button> button(String selector, String headline) {
+        return studio.app().scene().getRoot().lookupAll(selector).stream()
                 .map(Button.class::cast)
                 .filter(button -> Visibility.isVisible(button)
                         && button.getAccessibleText().contains(headline))
@@ -185,6 +190,29 @@ class StoriesOnScreenTest {
                 "multicasts entry",
                 "Ben",
                 "acknowledged");
+    }
+
+    @Test
+    void shouldShowTheSameStagesOnTheTimelineAndReplayFromThere() {
+        start(AUCTION_MS);
+        bid("Anna", 40_00);
+        bid("Anna", 45_00);
+        studio.inWorld(world -> world.startNode(new Uid(0x1111L << 48)));
+        studio.pass(3_000);
+        studio.open(ScreenId.TIMELINE);
+        studio.pass(1_000);
+        review("timeline");
+
+        studio.passUntil(
+                "the join has a button", () -> timelineButton("joined the ring").isPresent());
+        TestWindow.run(() -> timelineButton("joined the ring").orElseThrow().fire());
+
+        TestWindow.await("its steps are shown", () -> studio.shows(STEPS));
+        assertThat(studio.text("election-caption")).contains("broadcasts Hello");
+    }
+
+    private Optional<Button> timelineButton(String title) {
+        return button(".replay-election", title);
     }
 
     @Test

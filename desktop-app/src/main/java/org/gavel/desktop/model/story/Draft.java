@@ -107,12 +107,31 @@ final class Draft {
                 List.of(),
                 new Step.Cast(Set.of(), notes, List.of())));
         frames.add(new Story.Frame(
-                picture,
+                withEndsOf(transfers),
                 outsiders,
                 transfers.stream()
                         .filter(one -> !one.from().equals(one.to()))
                         .distinct()
                         .toList()));
+    }
+
+    /** A node may send its first messages before the app has heard of it. */
+    private ClusterView withEndsOf(List<Transfer> transfers) {
+        List<NodeView> missing = transfers.stream()
+                .flatMap(transfer -> Stream.of(transfer.from(), transfer.to()))
+                .filter(end -> !end.isNobody()
+                        && !clients.containsKey(end)
+                        && picture.node(end).isEmpty())
+                .distinct()
+                .flatMap(end ->
+                        views.first(picture.nowMs(), view -> view.node(end).isPresent()).node(end).stream())
+                .toList();
+        return missing.isEmpty()
+                ? picture
+                : picture.with(
+                        Stream.concat(picture.nodes().stream(), missing.stream())
+                                .toList(),
+                        picture.elections());
     }
 
     /**

@@ -17,7 +17,7 @@ import org.gavel.protocol.trace.TraceKind;
 /** The steps that every entry of an auction's log takes once it has its place: to the followers, and to the bidders. */
 final class EntrySteps {
     /** Further resends are counted in the caption of the last one that is drawn. */
-    private static final int RESENDS_DRAWN_MAX = 3;
+    static final int RESENDS_DRAWN_MAX = 3;
 
     private final Draft draft;
     private final Uid auctioneer;

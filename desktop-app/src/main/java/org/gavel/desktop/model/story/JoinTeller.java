@@ -19,6 +19,9 @@ import org.gavel.protocol.trace.TraceKind;
 
 /** Tells how a node has found the ring and was admitted to it. */
 final class JoinTeller implements Teller {
+    /** A node asks the manager at once when it is answered. An older answer was to an earlier search. */
+    private static final long SEARCH_MS = 5_000;
+
     @Override
     public boolean isAnchor(TraceEvent event) {
         return event.is(TraceKind.ADMITTED) && event.facts() != null;
@@ -47,7 +50,7 @@ final class JoinTeller implements Teller {
         if (joiner == null || asked == null) {
             return Optional.empty();
         }
-        List<TraceEvent> answers = answers(draft);
+        List<TraceEvent> answers = answers(draft, asked);
         long beganMs = answers.stream().mapToLong(TraceEvent::atMs).reduce(asked.atMs(), Math::min);
         draft.show(with(draft.views.before(beganMs), joiner), Set.of(node));
         search(draft, name, answers);
@@ -96,15 +99,14 @@ final class JoinTeller implements Teller {
     }
 
     /** Returns each member's answer to this search, and none to an earlier one of the same node. */
-    private static List<TraceEvent> answers(Draft draft) {
+    private static List<TraceEvent> answers(Draft draft, TraceEvent asked) {
         TraceEvent admitted = draft.anchor;
         Predicate<TraceEvent> isOfNode = event -> event.peer().equals(admitted.peer());
         long sinceMs = draft.evidence
                 .inGroup(admitted, TraceKind.ADMITTED)
                 .filter(isOfNode.and(event -> event.atMs() < admitted.atMs()))
                 .mapToLong(TraceEvent::atMs)
-                .max()
-                .orElse(Long.MIN_VALUE);
+                .reduce(asked.atMs() - SEARCH_MS, Math::max);
         return Draft.once(
                 draft.evidence
                         .inGroup(admitted, TraceKind.HELLO_ANSWERED)

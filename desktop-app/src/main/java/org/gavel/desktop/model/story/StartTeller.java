@@ -2,6 +2,7 @@ package org.gavel.desktop.model.story;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.election.Election;
@@ -11,6 +12,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.AuctionTraceKind;
 import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 
 /** Tells how an auction has got its nodes and its first auctioneer. */
 final class StartTeller implements Teller {
@@ -59,7 +61,16 @@ final class StartTeller implements Teller {
                 Stage.IDLE_NODES,
                 draft.name(manager) + " assigns " + Draft.list(chosen.stream().map(draft::name), "nodes"),
                 "It first records its choice and the item in the ring's log, so that no other auction can take them.",
-                List.of(assigned),
+                Stream.concat(
+                                Stream.of(assigned),
+                                Draft.once(
+                                        draft.evidence
+                                                .inGroup(assigned, TraceKind.ASSIGNED)
+                                                .filter(event -> chosen.contains(event.node())
+                                                        && event.atMs() <= election.atMs()),
+                                        TraceEvent::node)
+                                        .stream())
+                        .toList(),
                 chosen.stream()
                         .map(node -> Transfer.Kind.ASSIGNMENT.between(manager, node))
                         .toList());

@@ -69,7 +69,7 @@ final class BidEpisodes {
                     .filter(TimelineEntry::isClient)
                     .forEach(entry -> notes.put(
                             entry.number(), entry.event().isSending() ? title : isSubmitter(entry) ? answer : ""));
-            return new Episode(title, detail, notes, entries, List.of(), null, null);
+            return new Episode(title, detail, notes, entries, List.of(), null, null, null);
         }
 
         private boolean isSubmitter(TimelineEntry client) {

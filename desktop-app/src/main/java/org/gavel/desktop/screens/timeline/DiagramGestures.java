@@ -6,7 +6,6 @@ import java.util.function.Consumer;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.input.ScrollEvent;
-import org.gavel.desktop.model.election.Election;
 
 /** Lets the mouse and the keyboard select, pan and zoom in a diagram. */
 final class DiagramGestures {
@@ -18,19 +17,17 @@ final class DiagramGestures {
 
     private final SpaceTimePane pane;
     private final Consumer<TimelineEntry> onSelect;
-    private final Consumer<Election> onReplay;
     private double dragX;
     private double dragY;
 
-    private DiagramGestures(SpaceTimePane pane, Consumer<TimelineEntry> onSelect, Consumer<Election> onReplay) {
+    private DiagramGestures(SpaceTimePane pane, Consumer<TimelineEntry> onSelect) {
         this.pane = pane;
         this.onSelect = onSelect;
-        this.onReplay = onReplay;
     }
 
     /** Adds the handlers. {@code onSelect} receives null when the user clears the selection. */
-    static void install(SpaceTimePane pane, Consumer<TimelineEntry> onSelect, Consumer<Election> onReplay) {
-        DiagramGestures gestures = new DiagramGestures(pane, onSelect, onReplay);
+    static void install(SpaceTimePane pane, Consumer<TimelineEntry> onSelect) {
+        DiagramGestures gestures = new DiagramGestures(pane, onSelect);
         pane.setFocusTraversable(true);
         pane.setAccessibleHelp("Left and Right select an event. Page Up and Page Down go to a bid or an election."
                 + " Enter replays an election. Plus and Minus zoom. End follows new events.");
@@ -105,7 +102,7 @@ final class DiagramGestures {
             }
             case PLUS, ADD, EQUALS -> pane.move(view -> view.zoom(ZOOM_STEP, 0.5));
             case MINUS, SUBTRACT -> pane.move(view -> view.zoom(1 / ZOOM_STEP, 0.5));
-            case ENTER -> selectedBox().map(box -> box.episode().election()).ifPresent(onReplay);
+            case ENTER -> selectedBox().map(SpaceTimeDiagram.Box::episode).ifPresent(pane::replay);
             default -> {
                 return;
             }

@@ -45,6 +45,7 @@ final class DiagramLayout {
     private static final double NEXT_BUTTON_WIDTH = 150;
 
     private final Wording wording;
+    private final StoryEpisodes stories;
     private final TimeAxis axis = new TimeAxis();
     private final Map<Long, Episode> episodeOf = new HashMap<>();
     private final Map<Long, String> phaseAt = new HashMap<>();
@@ -60,7 +61,8 @@ final class DiagramLayout {
 
     private double phaseEndX;
 
-    private DiagramLayout(Wording wording) {
+    private DiagramLayout(Wording wording, StoryEpisodes stories) {
+        this.stories = stories;
         this.wording = wording;
     }
 
@@ -75,6 +77,7 @@ final class DiagramLayout {
     static SpaceTimeDiagram of(
             List<TimelineEntry> entries,
             List<Election> elections,
+            StoryEpisodes stories,
             List<Uid> nodes,
             Topic topic,
             boolean routine,
@@ -83,7 +86,9 @@ final class DiagramLayout {
         List<TimelineEntry> candidates = new ArrayList<>();
         for (int i = entries.size() - 1; i >= 0 && candidates.size() < MARKS_MAX; i--) {
             TimelineEntry entry = entries.get(i);
-            if (entry.election() == null && topic.includes(entry) && (routine || Symbol.of(entry) != Symbol.ROUTINE)) {
+            if (entry.election() == null
+                    && topic.includes(entry)
+                    && (routine || Symbol.of(entry) != Symbol.ROUTINE || stories.tells(entry))) {
                 candidates.add(entry);
             }
         }
@@ -99,7 +104,12 @@ final class DiagramLayout {
             hidden.removeAll(numbers(chosen));
             candidates.removeIf(entry -> hidden.contains(entry.number()) && !entry.isEnd());
         }
-        return new DiagramLayout(wording).lay(entries, candidates, episodes, nodes, routine);
+        List<Episode> groups = stories.addTo(episodes, candidates);
+        // A story's steps that are in no group would be unexplained dots.
+        Set<Long> grouped = numbers(groups);
+        candidates.removeIf(
+                entry -> !routine && Symbol.of(entry) == Symbol.ROUTINE && !grouped.contains(entry.number()));
+        return new DiagramLayout(wording, stories).lay(entries, candidates, groups, nodes, routine);
     }
 
     private static Set<Long> numbers(List<Episode> episodes) {
@@ -121,7 +131,7 @@ final class DiagramLayout {
         }
         List<TimelineEntry> drawn = routine ? candidates : withoutRepetitions(candidates);
         List<SpaceTimeDiagram.Lane> lanes = lanes(drawn, nodes);
-        Map<Long, TimelineEntry> causes = new HashMap<>();
+        Map<Long, TimelineEntry> causes = stories.causesAmong(drawn);
         new HappenedBefore(drawn)
                 .arrows().stream()
                         .filter(DiagramLayout::joinsOneMessage)
@@ -269,7 +279,7 @@ final class DiagramLayout {
 
     private static double titleWidth(Episode episode) {
         return (episode.title().length() + episode.detail().length()) * LETTER_WIDTH
-                + (episode.election() == null ? 2 * PADDING : REPLAY_BUTTON_WIDTH)
+                + (episode.canBeReplayed() ? REPLAY_BUTTON_WIDTH : 2 * PADDING)
                 + (episode.alongside() == null ? 0 : NEXT_BUTTON_WIDTH);
     }
 
@@ -286,12 +296,12 @@ final class DiagramLayout {
             case DISCARD -> "Discarded";
             case NOMINATION -> "Own ID is back";
             case AUCTIONEER, MANAGER -> wording.place(entry) + " leads";
-            case CLIENT -> episode == null ? "" : episode.notes().get(entry.number());
+            case CLIENT -> episode == null ? "" : episode.notes().getOrDefault(entry.number(), "");
             case ROUTINE ->
                 switch (event.type()) {
                     case DEAD -> "Gives up on " + wording.name(event.subject());
                     case RESTARTED -> "Sees " + wording.name(event.subject()) + " restart";
-                    default -> event.kind();
+                    default -> stories.tells(entry) ? stories.note(entry) : event.kind();
                 };
             case DOT ->
                 switch (event.type()) {
@@ -311,8 +321,9 @@ final class DiagramLayout {
             return new SpaceTimeDiagram.Arrow(from, to, toLane, "", false);
         }
         Episode episode = episodeOf.get(from.entry().number());
-        boolean isWinning =
-                episode != null && episode.election().account().leader().equals(event.subject());
+        boolean isWinning = episode != null
+                && episode.election() != null
+                && episode.election().account().leader().equals(event.subject());
         return new SpaceTimeDiagram.Arrow(
                 from,
                 to,

@@ -52,7 +52,7 @@ final class ElectionEpisodes {
             if (!own.isEmpty()) {
                 String title = account.isOfRing() ? "Manager election" : "Election";
                 episodes.add(new Episode(
-                        title, detail(account, wording), Map.of(), own, phases(own, account), election, null));
+                        title, detail(account, wording), Map.of(), own, phases(own, account), election, null, null));
             }
         }
         return episodes;

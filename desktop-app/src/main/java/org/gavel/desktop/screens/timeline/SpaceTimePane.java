@@ -20,6 +20,7 @@ import javafx.scene.layout.Pane;
 import javafx.scene.transform.Scale;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.election.Election;
+import org.gavel.desktop.model.story.Story;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
 import org.kordamp.ikonli.feather.Feather;
@@ -50,6 +51,7 @@ final class SpaceTimePane extends Pane {
     private Canvas canvas = new Canvas();
     private Runnable onMoved = () -> {};
     private Consumer<Election> onChosen = election -> {};
+    private Consumer<Story.Id> onStory = story -> {};
     private SpaceTimeDiagram diagram = SpaceTimeDiagram.EMPTY;
     private CanvasScale plot;
     private TimelineEntry selected;
@@ -210,13 +212,27 @@ final class SpaceTimePane extends Pane {
         graphics.restore();
     }
 
-    /** Puts buttons at the right end of each election's heading, and returns the places that the buttons cover. */
+    /** Sets what plays a story other than an election. */
+    void onStory(Consumer<Story.Id> action) {
+        onStory = action;
+    }
+
+    /** Plays a group on the ring, if it can be played. */
+    void replay(Episode episode) {
+        if (episode.story() != null) {
+            onStory.accept(episode.story());
+        } else if (episode.election() != null && onReplay != null) {
+            onReplay.accept(episode.election());
+        }
+    }
+
+    /** Puts buttons at the right end of each story's heading, and returns the places that the buttons cover. */
     private List<Rectangle2D> placeButtons(double left) {
         List<Rectangle2D> covered = new ArrayList<>();
         for (SpaceTimeDiagram.Box box : diagram.boxes()) {
             double endX = Math.min(plot.width(), plot.x(box.toX()));
             double room = endX - Math.max(0, plot.x(box.fromX()));
-            if (onReplay == null || box.episode().election() == null || room < BUTTON_FROM) {
+            if (onReplay == null || !box.episode().canBeReplayed() || room < BUTTON_FROM) {
                 continue;
             }
             Episode episode = box.episode();
@@ -227,7 +243,7 @@ final class SpaceTimePane extends Pane {
                         Feather.LAYERS,
                         hasWords ? "Show the next" : "",
                         "Show the next election of the same time",
-                        episode.alongside());
+                        episode.alongside().sentence());
                 next.setOnAction(event -> onChosen.accept(episode.alongside()));
                 endX = place(next, endX, left, covered);
             }
@@ -236,8 +252,8 @@ final class SpaceTimePane extends Pane {
                     Feather.ROTATE_CCW,
                     hasWords ? "Replay on the ring" : "",
                     "Replay on the ring",
-                    episode.election());
-            replay.setOnAction(event -> onReplay.accept(episode.election()));
+                    episode.story() == null ? episode.election().sentence() : episode.title());
+            replay.setOnAction(event -> replay(episode));
             place(replay, endX, left, covered);
         }
         for (int i = 0; i < buttons.size(); i++) {
@@ -259,7 +275,7 @@ final class SpaceTimePane extends Pane {
         return place.getMinX();
     }
 
-    private Button button(int index, Feather icon, String text, String action, Election election) {
+    private Button button(int index, Feather icon, String text, String action, String subject) {
         if (index == buttons.size()) {
             Button added = new Button("", new FontIcon(icon));
             added.getStyleClass().add("replay-election");
@@ -272,7 +288,7 @@ final class SpaceTimePane extends Pane {
         Button button = buttons.get(index);
         ((FontIcon) button.getGraphic()).setIconCode(icon);
         button.setText(text);
-        button.setAccessibleText(action + ": " + election.sentence());
+        button.setAccessibleText(action + ": " + subject);
         button.getTooltip().setText(action);
         return button;
     }

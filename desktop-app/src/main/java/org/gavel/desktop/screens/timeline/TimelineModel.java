@@ -17,6 +17,7 @@ import org.gavel.desktop.model.Sentences;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.model.items.MoneyFormat;
+import org.gavel.desktop.model.story.Story;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
 
@@ -33,6 +34,7 @@ final class TimelineModel {
     private final Set<String> protocols = new TreeSet<>();
     private final Set<String> hiddenProtocols = new HashSet<>();
     private List<Election> elections = List.of();
+    private List<Story> stories = List.of();
     private List<NodeEpisode> episodes = List.of();
     private List<Uid> nodes = List.of();
     private Topic topic = Topic.ALL;
@@ -78,6 +80,11 @@ final class TimelineModel {
         hasNews |= !ring.equals(nodes) || !finished.equals(elections);
         nodes = ring;
         elections = finished;
+    }
+
+    void know(List<Story> told) {
+        hasNews |= told != stories;
+        stories = told;
     }
 
     void add(List<TraceEvent> events) {
@@ -126,7 +133,15 @@ final class TimelineModel {
     }
 
     private void lay() {
-        diagram = DiagramLayout.of(entries, elections, nodes, topic, routine, wanted, wording);
+        diagram = DiagramLayout.of(
+                entries,
+                elections,
+                new StoryEpisodes(topic == Topic.ELECTIONS ? List.of() : stories),
+                nodes,
+                topic,
+                routine,
+                wanted,
+                wording);
     }
 
     /** Draws this election in place of others that happened at the same time. */
@@ -172,7 +187,15 @@ final class TimelineModel {
                 .toList();
         Set<Object> lanes = own.stream().map(TimelineEntry::lane).collect(Collectors.toSet());
         List<Uid> parties = nodes.stream().filter(lanes::contains).toList();
-        return DiagramLayout.of(own, List.of(election), parties, Topic.ELECTIONS, false, election, wording);
+        return DiagramLayout.of(
+                own,
+                List.of(election),
+                new StoryEpisodes(List.of()),
+                parties,
+                Topic.ELECTIONS,
+                false,
+                election,
+                wording);
     }
 
     /** Returns the lines of the log, oldest first. Unless it is filtered, it has a line for each mark. */

@@ -127,9 +127,10 @@ public final class TimelineScreen implements Screen {
         }
         Consumer<Election> replay = election -> desk.past().show(election);
         diagram = new SpaceTimePane(1, replay);
+        diagram.onStory(story -> desk.past().show(story));
         diagram.onChosen(election -> select(TimelineEntry.of(election)));
         diagram.onMoved(() -> follow.setSelected(diagram.viewport().isFollowing()));
-        DiagramGestures.install(diagram, this::select, replay);
+        DiagramGestures.install(diagram, this::select);
         VBox.setVgrow(diagram, Priority.ALWAYS);
         card.getChildren().addAll(diagram, new DiagramLegend(1));
         log = new EventLog(lines, model.wording(), this::highlight, replay);
@@ -178,6 +179,7 @@ public final class TimelineScreen implements Screen {
     @Override
     public void onTick(Tick tick) {
         model.absorb(tick);
+        model.know(desk.past().stories().all());
         view = tick.view();
         if (tick.reset()) {
             select(null);

@@ -125,6 +125,14 @@ class DiagramLabelsTest {
         Wording wording = new Wording();
         wording.name(EMBER, "ember");
         wording.name(CEDAR, "cedar");
-        return DiagramLayout.of(entries, List.of(), List.of(EMBER, CEDAR), Topic.ALL, routine, null, wording);
+        return DiagramLayout.of(
+                entries,
+                List.of(),
+                new StoryEpisodes(List.of()),
+                List.of(EMBER, CEDAR),
+                Topic.ALL,
+                routine,
+                null,
+                wording);
     }
 }

@@ -139,9 +139,11 @@ public final class Discovery {
         }
     }
 
-    /** A search may go on all night, so only its first answer is reported. */
+    /** A search may go on all night, so only its first answer is reported. A fellow member is no newcomer. */
     private void traceAnswer(Message.Hello hello) {
-        if (host.tracingMessages() && answered.add(new Search(hello.node().peer(), hello.view()))) {
+        if (host.tracingMessages()
+                && !listener.isFellowMember(hello.node())
+                && answered.add(new Search(hello.node().peer(), hello.view()))) {
             host.trace(StepTrace.of(
                             "discovery",
                             TraceKind.HELLO_ANSWERED,

@@ -22,6 +22,11 @@ public interface DiscoveryListener {
     /** Returns true if this node is a member of a ring. */
     boolean isMember();
 
+    /** Returns true if that process is in the installed view too. Members also greet each other. */
+    default boolean isFellowMember(NodeRef node) {
+        return false;
+    }
+
     /** Returns the view that this node has installed, or {@link ViewId#NONE}. */
     ViewId view();
 

@@ -502,6 +502,11 @@ public final class Membership {
         }
 
         @Override
+        public boolean isFellowMember(NodeRef node) {
+            return listener.members().stream().anyMatch(node::sameStart);
+        }
+
+        @Override
         public ViewId view() {
             return listener.view();
         }
