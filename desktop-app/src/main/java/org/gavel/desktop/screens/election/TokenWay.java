@@ -14,8 +14,7 @@ import org.gavel.desktop.model.election.Step;
 import org.gavel.protocol.identity.Uid;
 
 /**
- * The ring of an electing group, as its messages show it. An auction orders its members by itself, so this may differ
- * from the cluster's ring.
+ * The ring of an electing group, as its messages show it. An auction's ring skips the nodes that do not serve it.
  *
  * @param forwarders the nodes that pass tokens on without being candidates
  */

@@ -68,18 +68,14 @@ final class Route {
         return new Route(xs, ys);
     }
 
-    /** Returns the route of a link of the ring: the circle to a neighbour, and a curve inside it to any other. */
+    /**
+     * Returns the route of a link of the ring. It goes clockwise however far that is, and passes other seats on the
+     * inside, so the links of one lap never cross.
+     */
     static Route link(RingLayout layout, int from, int to) {
-        return layout.clockwise(from, to) == 1
-                ? polar(layout, from, layout.clockwise(from, to), t -> 0)
-                : direct(layout, from, to);
-    }
-
-    /** Returns a route that goes clockwise however far that is, and passes other seats on the inside. */
-    static Route around(RingLayout layout, int from, int to) {
         int steps = from == to ? layout.count() : layout.clockwise(from, to);
-        if (layout.clockwise(from, to) == 1 || 2 * steps < layout.count()) {
-            return link(layout, from, to);
+        if (from != to && steps == 1) {
+            return polar(layout, from, 1, t -> 0);
         }
         double seat = layout.spacing();
         double ramp = Math.min(0.5, Math.max(seat, 2 * layout.laneDepth()) / (steps * seat));

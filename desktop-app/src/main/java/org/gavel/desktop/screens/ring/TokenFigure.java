@@ -37,8 +37,7 @@ final class TokenFigure {
     private double target;
     private double shown;
 
-    /** @param toSuccessor whether the message travels along a link that is drawn as an arrow */
-    TokenFigure(TokenView token, boolean toSuccessor, Seating seating, Group trails, Group pills, Group callouts) {
+    TokenFigure(TokenView token, Seating seating, Group trails, Group pills, Group callouts) {
         this.trails = trails;
         this.pills = pills;
         this.callouts = callouts;
@@ -46,9 +45,7 @@ final class TokenFigure {
         int from = seating.seat(token.from());
         int to = seating.seat(token.to());
         boolean direct = from != to && (token.kind() == Flight.Kind.REQUEST || token.kind() == Flight.Kind.PROMISE);
-        Route whole = direct
-                ? Route.direct(layout, from, to)
-                : toSuccessor ? Route.link(layout, from, to) : Route.around(layout, from, to);
+        Route whole = direct ? Route.direct(layout, from, to) : Route.link(layout, from, to);
         double clearance = layout.nodeRadius() * 1.1 + PILL_REACH_EM * layout.messageEm();
         way = whole.trimmed(layout.nodeRadius() * 1.24, layout.nodeRadius() * 1.4);
         if (whole.length() >= 2 * clearance || layout.clockwise(from, to) != 1) {

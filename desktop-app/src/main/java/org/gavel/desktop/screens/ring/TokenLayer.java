@@ -11,7 +11,6 @@ import javafx.scene.Group;
 import javafx.scene.Node;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.TokenView;
-import org.gavel.desktop.model.election.ElectionScene;
 import org.gavel.desktop.model.election.Flight;
 
 /** Draws the messages of the election that is on show. */
@@ -49,7 +48,7 @@ final class TokenLayer extends Group {
                 boolean decided = token.fate() != Flight.Fate.PASSED
                         || !token.comparison().isEmpty();
                 boolean callout = decided && explained++ < CALLOUTS_MAX;
-                figures.computeIfAbsent(token.id(), id -> figure(token, view))
+                figures.computeIfAbsent(token.id(), id -> figure(token))
                         .show(token, callout || tokens.size() <= LABELLED_MAX, callout ? centre : null, still);
                 marks.add(TokenFigure.mark(token));
             }
@@ -69,11 +68,8 @@ final class TokenLayer extends Group {
         figures.values().forEach(figure -> figure.avoid(labels));
     }
 
-    private TokenFigure figure(TokenView token, ClusterView view) {
-        String successor = view.node(token.from()).orElseThrow().status().successor();
-        boolean toSuccessor = view.elections().scene().way().contains(new ElectionScene.Leg(token.from(), token.to()))
-                || !token.from().equals(token.to()) && token.to().toString().equals(successor);
-        TokenFigure figure = new TokenFigure(token, toSuccessor, seating, trails, pills, callouts);
+    private TokenFigure figure(TokenView token) {
+        TokenFigure figure = new TokenFigure(token, seating, trails, pills, callouts);
         figure.avoid(names);
         return figure;
     }

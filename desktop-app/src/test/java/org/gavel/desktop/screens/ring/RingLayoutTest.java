@@ -45,6 +45,20 @@ class RingLayoutTest {
     }
 
     @ParameterizedTest
+    @ValueSource(ints = {3, 4, 7, 12, 30})
+    void shouldLeadEveryLinkClockwiseSoThatThoseOfOneLapCannotCross(int nodes) {
+        RingLayout ring = ring(nodes, 960, 620, 14);
+        for (int to = 1; to < nodes; to++) {
+            Route link = Route.link(ring, 0, to);
+            for (double share = 0; share < 0.98; share += 0.02) {
+                double turn = (link.x(share) - ring.centreX()) * (link.y(share + 0.02) - ring.centreY())
+                        - (link.y(share) - ring.centreY()) * (link.x(share + 0.02) - ring.centreX());
+                assertThat(turn).as("the link to seat %d at %.2f", to, share).isPositive();
+            }
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {2, 3, 4, 7, 12, 30})
     void shouldLeadLinksPastOtherNodesAndAroundTheMiddle(int nodes) {
         RingLayout ring = ring(nodes, 960, 620, 14);

@@ -77,7 +77,12 @@ public final class AuctionGroup {
         this.context = context;
         this.node = node;
         this.joinedLate = joinedLate;
-        roster = new Roster(members, context.health());
+        roster = new Roster(
+                members,
+                context.health(),
+                () -> node.ringState() == null
+                        ? List.of()
+                        : node.ringState().view().uids());
         replica = new AuctionReplica(context, number, terms, logId, base, new LogEvents());
         log = replica.log();
         clock = replica.clock();

@@ -30,6 +30,7 @@ public final class Auctioneer {
     private final NodeContext context;
     private final Auctions.Listener node;
     private final AuctionReplica replica;
+    private final Roster roster;
     private final AuctionClock clock;
     private final DirectoryView directory;
     private final Staffing replacement;
@@ -63,6 +64,7 @@ public final class Auctioneer {
         this.context = context;
         this.node = node;
         this.replica = replica;
+        this.roster = roster;
         this.directory = directory;
         this.replacement = replacement;
         this.heartbeats = heartbeats;
@@ -326,6 +328,9 @@ public final class Auctioneer {
         if (serving) {
             blockedMaximums.check();
             ledgerCopy.check();
+            if (roster.followRing()) {
+                replacement.reconfigureIfNeeded();
+            }
             if (reports.reportVotersIfChanged()) {
                 replacement.review();
             }

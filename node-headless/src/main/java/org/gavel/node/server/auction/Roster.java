@@ -1,9 +1,12 @@
 package org.gavel.node.server.auction;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.gavel.protocol.heartbeat.Health;
 import org.gavel.protocol.heartbeat.PeerHealth;
@@ -20,6 +23,7 @@ import org.gavel.protocol.replication.Configuration;
 public final class Roster implements PeerHealth {
 
     private final PeerTable table;
+    private final Supplier<List<Uid>> ring;
 
     /**
      * The members that have reported having no replica, and have not shown one since. Tokens must skip them. They may
@@ -29,7 +33,9 @@ public final class Roster implements PeerHealth {
 
     private List<NodeRef> members;
 
-    Roster(List<NodeRef> members, PeerTable table) {
+    /** The supplier returns the ring's members in order, or none while this node is outside the ring. */
+    Roster(List<NodeRef> members, PeerTable table, Supplier<List<Uid>> ring) {
+        this.ring = ring;
         this.members = List.copyOf(members);
         this.table = table;
     }
@@ -82,9 +88,29 @@ public final class Roster implements PeerHealth {
     public boolean add(NodeRef node) {
         withoutReplica.remove(node.peer());
         return !contains(node.peer())
-                && replace(Stream.concat(
+                && replace(inRingOrder(Stream.concat(
                                 members.stream().filter(member -> !member.uid().equals(node.uid())), Stream.of(node))
-                        .toList());
+                        .toList()));
+    }
+
+    /**
+     * Puts the members into the ring's order, and returns false if they had it. Only the auctioneer does so. The others
+     * take its order from a committed configuration, so all agree on it whichever view of the ring they have.
+     */
+    boolean followRing() {
+        return replace(inRingOrder(members));
+    }
+
+    /** Sorts nodes by their places in the ring. One that is not in the ring keeps its position in the list. */
+    List<NodeRef> inRingOrder(List<NodeRef> nodes) {
+        List<Uid> order = ring.get();
+        Iterator<NodeRef> sorted = nodes.stream()
+                .filter(node -> order.contains(node.uid()))
+                .sorted(Comparator.comparingInt(node -> order.indexOf(node.uid())))
+                .iterator();
+        List<NodeRef> result = new ArrayList<>(nodes);
+        result.replaceAll(node -> order.contains(node.uid()) ? sorted.next() : node);
+        return List.copyOf(result);
     }
 
     /** Sets the members, and returns false if that changes nothing. */

@@ -179,7 +179,7 @@ final class SaleVoters implements Staffing {
         Map<Uid, NodeRef> members = new LinkedHashMap<>();
         replicas.forEach(one -> members.putIfAbsent(one.node().uid(), one.node()));
         members.putIfAbsent(context.self().uid(), context.self());
-        return List.copyOf(members.values());
+        return roster.inRingOrder(List.copyOf(members.values()));
     }
 
     @Override
