@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.client.AuctionHouse;
+import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -56,6 +57,11 @@ public interface ClusterFeed extends AutoCloseable {
     /** Returns the bids that {@link #house} has sent to an auction, in order. */
     default List<SentBid> sentBids(String auctionId) {
         return List.of();
+    }
+
+    /** Lets two automatic bidders offer the minimum bid at the same time, and returns their bids in the auction's order. */
+    default CompletableFuture<List<EqualBidders.Placed>> bidEqually(String auctionId) {
+        return CompletableFuture.failedFuture(new RefusedException("No bids can be sent from here."));
     }
 
     /** Reads the log of the auction that this node leads, independently of {@link #house}. */

@@ -59,6 +59,8 @@ public final class LiveFeed implements ClusterFeed {
     private final AtomicInteger asking = new AtomicInteger();
     /** Nodes that this feed was to start, while it is not sure that all of them run; else 0. */
     private volatile int doubted;
+    /** This is null until they first bid. */
+    private EqualBidders equalBidders;
 
     private LiveFeed(FeedSettings settings, UdpHost host, GavelClient house, ConsoleAccess console, LocalNodes localNodes, Admission admission, AtomicBoolean turnedAway,
                      BindAddress bind, AppHistory history) {
@@ -215,6 +217,31 @@ public final class LiveFeed implements ClusterFeed {
     @Override
     public List<SentBid> sentBids(String auctionId) {
         return journal.of(auctionId);
+    }
+
+    @Override
+    public CompletableFuture<List<EqualBidders.Placed>> bidEqually(String auctionId) {
+        return BACKGROUND.call(this::equalBidders).thenCompose(bidders -> bidders.bid(auctionId));
+    }
+
+    private synchronized EqualBidders equalBidders() {
+        if (equalBidders == null) {
+            equalBidders = new EqualBidders(this::automaticBidder);
+        }
+        return equalBidders;
+    }
+
+    /** The ID follows from the user's, so it stays the same. In a secured cluster, a name belongs to one machine. */
+    private AuctionHouse automaticBidder(String name) {
+        Uid uid = new Uid(settings.bidder().value() ^ (long) name.hashCode() << Integer.SIZE | 1);
+        String unique = admission.isSealed() ? name + " " + uid.shortForm() : name;
+        try {
+            GavelClient client = client(bind, settings.withBidder(uid, unique), admission);
+            closeWith(client::close);
+            return history.record(client, uid);
+        } catch (IOException e) {
+            throw new UncheckedIOException("an automatic bidder could not be started: " + e.getMessage(), e);
+        }
     }
 
     @Override

@@ -25,6 +25,7 @@ final class SimulatedCalls implements AuctionHouse {
     private static final Map<Class<?>, String> COMMANDS = Map.of(
             HouseCall.Bid.class, "You sent a bid.",
             HouseCall.Say.class, "You sent a command to the auctioneer.",
+            HouseCall.Leave.class, "You left the auction.",
             HouseCall.Start.class, "You asked for an auction.",
             HouseCall.StartSale.class, "You asked for a sale.",
             HouseCall.Forget.class, "You asked the ring to forget a node.");

@@ -152,6 +152,11 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     }
 
     @Override
+    public CompletableFuture<List<EqualBidders.Placed>> bidEqually(String auctionId) {
+        return calls.call(run -> "You sent two bids at once.", run -> run.equalBidders().bid(auctionId));
+    }
+
+    @Override
     public NodeCommands nodes() {
         return commands;
     }

@@ -52,6 +52,10 @@ final class SimulatedRun {
 
     private final Map<String, ReplayedWatch> replayedWatches = new HashMap<>();
     private User user;
+
+    /** This is null until they first bid. */
+    private EqualBidders equalBidders;
+
     private int asking;
     private int readers;
     private double crashesPerMinute;
@@ -113,6 +117,14 @@ final class SimulatedRun {
 
     SimulatedBidders room() {
         return room;
+    }
+
+    EqualBidders equalBidders() {
+        if (equalBidders == null) {
+            equalBidders = new EqualBidders(name ->
+                    new ConfinedClient(Runnable::run, world.newClient(name).client(), SimulatedFeed.ENDED));
+        }
+        return equalBidders;
     }
 
     AuctionHouse house() {

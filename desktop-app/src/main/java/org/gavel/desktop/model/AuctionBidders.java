@@ -1,6 +1,9 @@
 package org.gavel.desktop.model;
 
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.feed.OwnClient;
@@ -13,7 +16,8 @@ import org.gavel.protocol.monitor.NodeStatus;
  * The clients to which an auctioneer multicasts its log, as it has last reported them.
  *
  * @param auctioneer the node that has reported them, or NOBODY if none has
- * @param rows at most {@link DeliveryReport#CLIENTS_MAX} clients, in the order in which they attached
+ * @param rows at most {@link DeliveryReport#CLIENTS_MAX} clients, one for each bidder, in the order in which they
+ *     attached
  * @param crowd the number of further clients
  */
 public record AuctionBidders(Uid auctioneer, List<Row> rows, int crowd) {
@@ -30,6 +34,7 @@ public record AuctionBidders(Uid auctioneer, List<Row> rows, int crowd) {
      * @param resent the last of those entries
      * @param heldBack the entries that wait behind a gap now; only this app's own client has any
      * @param arrivedEarly the last entries that have waited behind a gap, or still do
+     * @param bidder the lasting ID of its user, which is the subject of those events
      */
     public record Row(
             Uid uid,
@@ -41,7 +46,8 @@ public record AuctionBidders(Uid auctioneer, List<Row> rows, int crowd) {
             long resends,
             List<Long> resent,
             List<Long> heldBack,
-            List<Long> arrivedEarly) {}
+            List<Long> arrivedEarly,
+            Uid bidder) {}
 
     public AuctionBidders {
         rows = List.copyOf(rows);
@@ -56,6 +62,18 @@ public record AuctionBidders(Uid auctioneer, List<Row> rows, int crowd) {
                 .orElse(NONE);
     }
 
+    /**
+     * Returns whether the report proves that no client of this bidder is attached. Watchers are the first to lose their
+     * rows.
+     */
+    public boolean isAbsent(Uid bidder) {
+        boolean listsAllBidders =
+                crowd == 0 || rows.stream().anyMatch(row -> row.part() == DeliveryReport.Part.WATCHER);
+        return !auctioneer.isNobody()
+                && listsAllBidders
+                && rows.stream().noneMatch(row -> row.bidder().equals(bidder));
+    }
+
     private static Optional<AuctionBidders> of(Uid auctioneer, NodeStatus status, OwnClient own) {
         long group = NodeReport.auctionGroup(status);
         return Optional.ofNullable(status.details())
@@ -63,10 +81,17 @@ public record AuctionBidders(Uid auctioneer, List<Row> rows, int crowd) {
                 .map(NodeStatus.LogReport::deliveries)
                 .map(reported -> new AuctionBidders(
                         auctioneer,
-                        reported.clients().stream()
+                        newestOfEachBidder(reported.clients()).stream()
                                 .map(client -> row(client, group, own))
                                 .toList(),
                         reported.crowd()));
+    }
+
+    /** An app has a second client once its user has given a name, and bids through that one. */
+    private static Collection<DeliveryReport.Client> newestOfEachBidder(List<DeliveryReport.Client> clients) {
+        Map<Uid, DeliveryReport.Client> byBidder = new LinkedHashMap<>();
+        clients.forEach(client -> byBidder.put(client.bidder(), client));
+        return byBidder.values();
     }
 
     private static Row row(DeliveryReport.Client client, long group, OwnClient own) {
@@ -88,6 +113,7 @@ public record AuctionBidders(Uid auctioneer, List<Row> rows, int crowd) {
                         .map(HeldBack::index)
                         .sorted()
                         .toList(),
-                early.stream().map(HeldBack::index).sorted().toList());
+                early.stream().map(HeldBack::index).sorted().toList(),
+                client.bidder());
     }
 }

@@ -17,6 +17,7 @@ import javafx.scene.control.Labeled;
 import javafx.scene.control.TextInputControl;
 import org.gavel.desktop.feed.AuctionLog;
 import org.gavel.desktop.feed.ClusterFeed;
+import org.gavel.desktop.feed.EqualBidders;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.FeedMode;
 import org.gavel.desktop.feed.FeedSettings;
@@ -274,6 +275,11 @@ final class Studio implements AutoCloseable {
         @Override
         public CompletableFuture<LogPage> readPage(NodeStatus node, LogPage.Query query) {
             return simulation.readPage(node, query);
+        }
+
+        @Override
+        public CompletableFuture<List<EqualBidders.Placed>> bidEqually(String auctionId) {
+            return simulation.bidEqually(auctionId);
         }
 
         @Override

@@ -73,6 +73,8 @@ final class MessageDispatcher {
         router.on(AuctionMessage.LookupReply.class, (from, reply) -> auctions.onActiveNamed(reply));
         router.on(
                 AuctionMessage.Request.class, (from, request) -> api.requests().onRequest(from.node(), request));
+        router.on(Message.Goodbye.class, (from, goodbye) -> auctions.all()
+                .forEach(auction -> auction.auctioneerRole().onGoodbye(from.node())));
         router.on(Message.Fault.class, (from, fault) -> api.faults().onFault(from.node(), fault));
         router.on(Message.KeptDown.class, (from, news) -> health.keptDown().onKeptDown(news));
         router.on(Message.FaultSurvey.class, (from, survey) -> api.faults()

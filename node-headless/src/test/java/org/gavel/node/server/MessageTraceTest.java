@@ -184,7 +184,7 @@ class MessageTraceTest {
         cluster.bid(cluster.bidder("mika"), LAMP, cluster.minimumCents(LAMP));
         cluster.run(QUIET_MS);
 
-        assertThat(told("delivered-sent")).hasSize(2).extracting(event -> event.entry().index())
+        assertThat(told("delivered-sent")).filteredOn(event -> event.peerName().equals("mika")).hasSize(2).extracting(event -> event.entry().index())
             .containsExactlyElementsOf(told("submit-received").stream().map(event -> event.entry().index()).toList());
     }
 }

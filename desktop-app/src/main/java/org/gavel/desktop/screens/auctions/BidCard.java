@@ -5,6 +5,7 @@ import java.util.Optional;
 import javafx.fxml.FXML;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.ClusterView;
@@ -23,6 +24,7 @@ import org.gavel.desktop.ui.Visibility;
 final class BidCard extends VBox {
     private final ItemSummary summary;
     private final BidForm form;
+    private final Button leave = new Button("Leave");
 
     @FXML
     private Label heading;
@@ -39,6 +41,12 @@ final class BidCard extends VBox {
         Fxml.loadInto(this, "bid-card.fxml");
         getStylesheets().add(BiddingStyles.stylesheet());
         summary.brief(true);
+        leave.setId("ring-bid-leave");
+        leave.getStyleClass().add("link");
+        leave.setMinWidth(USE_PREF_SIZE);
+        leave.setTooltip(new Tooltip("Leave this auction. Your bids stand, and a new bid joins it again."));
+        summary.addBesideTitle(leave);
+        offerToLeave(false, () -> {});
         VBox body = (VBox) action.getParent();
         body.getChildren().addAll(0, List.of(summary, form));
         showNothing("");
@@ -73,6 +81,14 @@ final class BidCard extends VBox {
         action.setOnAction(event -> onAction.run());
     }
 
+    void offerToLeave(boolean isOffered, Runnable onAction) {
+        if (!isOffered && leave.isFocused()) {
+            form.focusAmount(); // The focus would otherwise pass to a node, and select it.
+        }
+        Visibility.show(isOffered, leave);
+        leave.setOnAction(event -> onAction.run());
+    }
+
     /** Shows the selected auction of a recording, or its first one, and returns its ID. */
     String showRecording(Desk desk) {
         ClusterView view = desk.view().get();
@@ -86,6 +102,7 @@ final class BidCard extends VBox {
         form.offerOtherName(false);
         form.showBidder(desk.settings().name(), 0);
         form.show(closed);
+        offerToLeave(false, () -> {});
         offer("", false, () -> {});
         return group.map(GroupView::auctionId).orElse("");
     }

@@ -11,6 +11,7 @@ import org.gavel.desktop.screens.bidform.PublishedPhotos;
 import org.gavel.desktop.screens.sale.BidSender;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.Desk;
+import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Visibility;
 
 /** The card beside the ring. It shares its selection and its bid with the Auctions screen, or shows a recording. */
@@ -88,6 +89,11 @@ final class RingBidPanel implements BidPanel {
                     !row.isOver() && !row.sale(),
                     !desk.preferences().get().reducedMotion());
         }
+        boolean takesPart = row != null
+                && !row.isOver()
+                && !row.sale()
+                && auctions.sale(selected).user().isPresent();
+        card.offerToLeave(takesPart && !desk.readOnly(), () -> leave(row));
         if (row != null && row.sale()) {
             card.offer("Open the sale", true, () -> onOpenSale.accept(selected));
         } else if (desk.readOnly() || row != null && !row.isOver()) {
@@ -104,6 +110,14 @@ final class RingBidPanel implements BidPanel {
             String text = row == null ? "Start an auction" : "Start another auction";
             card.offer(waiting ? "Starting…" : text, ready && !waiting, this::startSample);
         }
+    }
+
+    /** The app goes on watching the auction. */
+    private void leave(AuctionRow row) {
+        Notice left = Notice.of("You left " + row.title(), "Your bids stand. A new bid joins the auction again.");
+        desk.notifyFailure(
+                desk.house().leave(row.auctionId()).thenRunAsync(() -> desk.notify(left), desk.ui()),
+                "You could not leave the auction");
     }
 
     /** Returns whether the card is on screen with this auction. */

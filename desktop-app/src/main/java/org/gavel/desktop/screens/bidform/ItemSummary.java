@@ -2,7 +2,9 @@ package org.gavel.desktop.screens.bidform;
 
 import java.util.function.DoubleConsumer;
 import javafx.fxml.FXML;
+import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.layout.Pane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.ui.Fxml;
@@ -68,6 +70,11 @@ public final class ItemSummary extends VBox {
         time.setId(idPrefix + "-countdown");
         status.setId(idPrefix + "-status");
         Labels.allowShortening(title, description);
+    }
+
+    /** Puts a control beside the title. */
+    public void addBesideTitle(Node control) {
+        ((Pane) picture.getParent()).getChildren().add(control);
     }
 
     /** Sets what a click on the picture does, if that is a photo. */

@@ -14,6 +14,9 @@ public final class ClusterIds {
     public static final String VOTES = "votes";
     public static final String FOLD_VOTES = "fold-votes";
     public static final String UNFOLD_VOTES = "unfold-votes";
+    public static final String SHOW_DELIVERIES = "show-deliveries";
+    public static final String DELIVERIES = "deliveries";
+    public static final String TWO_BIDS = "two-bids";
     public static final String WHOLE_LOG = "whole-log";
     public static final String LOG_TABLE = "whole-log-table";
     public static final String BELIEFS = "beliefs";

@@ -12,10 +12,9 @@ import org.gavel.protocol.monitor.EntrySummary;
  *
  * @param index that of the entry, or of the run's last entry
  * @param epoch the epoch in which the entry was appended; empty for a run
- * @param ticks how many entries are drawn as ticks
  * @param isStale whether it comes from the last report of a node that no longer responds
  */
-record EntryCell(long index, String epoch, String text, int ticks, Look look, boolean isStale, String tooltip) {
+record EntryCell(long index, String epoch, String text, Look look, boolean isStale, String tooltip) {
     /** A node with a longer name is given by its ID. */
     private static final int NAME_CHARS_MAX = 8;
 
@@ -38,23 +37,22 @@ record EntryCell(long index, String epoch, String text, int ticks, Look look, bo
     record Words(String brief, String full) {}
 
     static EntryCell absent(long index) {
-        return new EntryCell(index, "", "", 0, Look.ABSENT, false, "");
+        return new EntryCell(index, "", "", Look.ABSENT, false, "");
     }
 
-    static EntryCell folded(long from, long to, boolean asTicks, boolean isCommitted, boolean isHeard) {
+    static EntryCell folded(long from, long to, boolean isCommitted, boolean isHeard) {
         String entries = from == to ? "Entry " + from : "Entries " + from + " to " + to;
         return new EntryCell(
                 to,
                 "",
-                asTicks ? "" : "+" + (to - from + 1),
-                asTicks ? (int) (to - from + 1) : 0,
+                "+" + (to - from + 1),
                 isCommitted ? Look.FOLDED : Look.FOLDED_STORED,
                 !isHeard,
                 entries + (isCommitted ? ", committed" : ", not all committed") + ". Click to open the log here.");
     }
 
     EntryCell withText(String other) {
-        return new EntryCell(index, epoch, other, ticks, look, isStale, tooltip);
+        return new EntryCell(index, epoch, other, look, isStale, tooltip);
     }
 
     EntryCell superseded() {
@@ -62,7 +60,6 @@ record EntryCell(long index, String epoch, String text, int ticks, Look look, bo
                 index,
                 epoch,
                 text,
-                ticks,
                 Look.SUPERSEDED,
                 false,
                 "Entry " + index + " was never committed, and has given way to a later leader's entry.");
@@ -80,7 +77,7 @@ record EntryCell(long index, String epoch, String text, int ticks, Look look, bo
         String state = look == Look.STORED ? "Stored, not committed" : look == Look.LOST ? "Lost" : "Committed";
         String tooltip = "Entry " + cell.index() + ", epoch " + cell.epoch() + ": " + words.full() + ". " + state
                 + (isHeard ? "." : ", as last seen.");
-        return new EntryCell(cell.index(), cell.epoch(), words.brief(), 0, look, !isHeard, tooltip);
+        return new EntryCell(cell.index(), cell.epoch(), words.brief(), look, !isHeard, tooltip);
     }
 
     static Words words(EntrySummary summary, MoneyFormat money, ClusterView view) {

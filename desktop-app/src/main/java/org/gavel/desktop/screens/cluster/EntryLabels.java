@@ -5,7 +5,6 @@ import javafx.scene.control.ContentDisplay;
 import javafx.scene.control.Label;
 import javafx.scene.control.Tooltip;
 import javafx.scene.layout.HBox;
-import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.text.Text;
 import org.gavel.desktop.ui.Labels;
@@ -24,11 +23,6 @@ final class EntryLabels {
         marks.getStyleClass().add("entry-marks");
         if (!cell.epoch().isEmpty()) {
             marks.getChildren().add(badge(cell.epoch()));
-        }
-        for (int i = 0; i < cell.ticks(); i++) {
-            Region tick = new Region();
-            tick.getStyleClass().add("entry-tick");
-            marks.getChildren().add(tick);
         }
         switch (cell.look()) {
             case COMMITTED -> label.getStyleClass().add("tone-done");

@@ -24,17 +24,10 @@ record LogColumns(List<Column> columns) {
     private static final double PADDING_EM = 1.3;
 
     private static final double GAP_EM = 0.28;
-    private static final double TICK_EM = 0.37;
-    /** A longer run shows a count instead of ticks. */
-    private static final int TICKS_MAX = 10;
     /** A rejected command has a cell only among this many last entries, so that it displaces no bid for long. */
     private static final int REJECTED_WITHIN = 2;
 
-    record Column(long from, long to, boolean isFold, double widthEm) {
-        boolean hasTicks() {
-            return to - from < TICKS_MAX;
-        }
-    }
+    record Column(long from, long to, boolean isFold, double widthEm) {}
 
     /**
      * Chooses as many of the last columns as fit into a row. The last bid and the entries that differ give way last.
@@ -120,16 +113,27 @@ record LogColumns(List<Column> columns) {
     private static void fold(long from, long to, List<Column> into) {
         long count = to - from + 1;
         if (count > 0) {
-            double widthEm = count <= TICKS_MAX ? count * TICK_EM : ("+" + count).length() * CHAR_EM + TICK_EM;
-            into.add(new Column(from, to, true, widthEm));
+            into.add(new Column(from, to, true, ("+" + count).length() * CHAR_EM + GAP_EM));
         }
+    }
+
+    /** Explains the first count that stands for folded entries, or returns an empty string. */
+    String explainFolds() {
+        return columns.stream()
+                .filter(Column::isFold)
+                .map(column -> column.to() - column.from() + 1)
+                .map(count -> "+" + count + " is " + count + (count == 1 ? " entry" : " entries") + " not shown")
+                .findFirst()
+                .orElse("");
     }
 
     private double widthEm() {
         return columns.stream().mapToDouble(column -> column.widthEm() + GAP_EM).sum() - GAP_EM;
     }
 
-    /** Returns a cell of this log for each column. An entry that the replica has but does not report is a tick. */
+    /**
+     * Returns a cell of this log for each column. An entry that the replica has but does not report is only counted.
+     */
     List<EntryCell> cells(ReportedLog log, boolean isHeard, Function<LogCell, EntryCell> single) {
         return columns.stream()
                 .map(column -> {
@@ -139,7 +143,7 @@ record LogColumns(List<Column> columns) {
                     }
                     return !column.isFold() && log.cells().containsKey(to)
                             ? single.apply(log.cells().get(to))
-                            : EntryCell.folded(column.from(), to, column.hasTicks(), to <= log.commitIndex(), isHeard);
+                            : EntryCell.folded(column.from(), to, to <= log.commitIndex(), isHeard);
                 })
                 .toList();
     }

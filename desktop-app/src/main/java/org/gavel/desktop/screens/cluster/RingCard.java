@@ -61,7 +61,8 @@ final class RingCard {
     private final AddNodeMenu add;
     private final FocusTabs tabs = new FocusTabs(this::choose);
     private final HBox tabsRow = new HBox();
-    private final VotesPanel votes = new VotesPanel(this::openLog);
+    private final DeliveriesPanel deliveries;
+    private final VotesPanel votes;
     private final YieldingRows yielding = new YieldingRows();
     private String inFocus = "";
     private ContextMenu menu;
@@ -99,6 +100,8 @@ final class RingCard {
         right.getChildren().addAll(0, List.of(faultMenu, add));
         tools.getChildren().add(0, tabs);
         ring.showMachines();
+        deliveries = new DeliveriesPanel(desk, actions);
+        votes = new VotesPanel(this::openLog, deliveries);
         HBox body = new HBox(ring, votes);
         body.setMinSize(0, 0);
         body.setPrefSize(0, 0);
@@ -175,6 +178,10 @@ final class RingCard {
         inFocus = scene.isShown() ? scene.auctionId() : result.orElse(chosen());
         tabs.show(desk.board().get(), auctionId, inFocus, presented.accounts());
         votes.show(yielding.addTo(VotesModel.of(presented, inFocus, money(presented, inFocus)), presented, inFocus));
+        votes.offerDeliveries(!inFocus.isEmpty());
+        if (deliveries.isVisible()) {
+            deliveries.show(presented, inFocus, money(presented, inFocus));
+        }
         fitTools();
     }
 

@@ -9,6 +9,7 @@ import javafx.fxml.FXML;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.Region;
@@ -18,12 +19,16 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.RoleMark;
 import org.gavel.desktop.ui.Visibility;
 
-/** Draws a {@link VotesModel} beside the ring. When it is folded, only the button that opens it remains. */
+/**
+ * Draws a {@link VotesModel} beside the ring, or an auction's deliveries in its place. When it is folded, only the
+ * button that opens it remains.
+ */
 final class VotesPanel extends HBox {
     /** The width of the open panel in font sizes of a button. */
     static final double WIDTH_EM = 21.6;
 
     private final LongConsumer openLog;
+    private final DeliveriesPanel deliveries;
     private VotesModel shown;
     /** Whether the user has opened or folded the panel. Until then, the room decides. */
     private Optional<Boolean> chosen = Optional.empty();
@@ -38,6 +43,18 @@ final class VotesPanel extends HBox {
 
     @FXML
     private Button unfold;
+
+    @FXML
+    private ToggleButton showVotes;
+
+    @FXML
+    private ToggleButton showDeliveries;
+
+    @FXML
+    private VBox votes;
+
+    @FXML
+    private Label folds;
 
     @FXML
     private VBox count;
@@ -67,13 +84,30 @@ final class VotesPanel extends HBox {
     private Label reason;
 
     /** @param openLog opens the whole log at an index, or at its end for 0 */
-    VotesPanel(LongConsumer openLog) {
+    VotesPanel(LongConsumer openLog, DeliveriesPanel deliveries) {
+        this.deliveries = deliveries;
         this.openLog = openLog;
         Fxml.loadInto(this, "votes.fxml");
         wholeLog.setOnAction(event -> openLog.accept(0));
         fold.setOnAction(event -> choose(false));
         unfold.setOnAction(event -> choose(true));
+        content.getChildren().add(deliveries);
+        showDeliveries.selectedProperty().addListener(change -> showPage());
+        showPage();
         arrange();
+    }
+
+    private void showPage() {
+        Visibility.show(showDeliveries.isSelected(), deliveries);
+        Visibility.show(!showDeliveries.isSelected(), votes);
+    }
+
+    /** The manager's group has no bidders, and so no deliveries. */
+    void offerDeliveries(boolean isAuction) {
+        showDeliveries.setDisable(!isAuction);
+        if (!isAuction) {
+            showVotes.setSelected(true);
+        }
     }
 
     private void choose(boolean open) {
@@ -107,6 +141,7 @@ final class VotesPanel extends HBox {
         detail.setText(model.count().detail());
         Visibility.show(!model.rows().isEmpty(), wholeLog);
         indexes.getChildren().setAll(headings(model.columns()));
+        folds.setText(model.columns().explainFolds());
         fill(rows, model.rows(), model.columns());
         fill(deposed, model.deposed(), model.columns());
         Visibility.show(!model.deposed().isEmpty(), deposed);

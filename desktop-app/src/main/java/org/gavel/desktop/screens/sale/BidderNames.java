@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.sale;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
@@ -44,9 +45,10 @@ public record BidderNames(String me, SaleInfo info, Map<Integer, String> guests)
         return PlainText.line(name) + (isShared ? " (" + Uid.parseHex(id).shortForm() + ")" : "");
     }
 
-    /** Returns the names of all bidders in alphabetical order, with "you" for the user. */
-    public List<String> all() {
+    /** Returns the names of these bidders in alphabetical order, with "you" for the user. */
+    public List<String> all(Predicate<BidderInfo> wanted) {
         return info.bidders().stream()
+                .filter(wanted)
                 .map(one -> me.equals(one.uid()) ? "you" : distinct(one.uid(), one.name()))
                 .sorted()
                 .toList();

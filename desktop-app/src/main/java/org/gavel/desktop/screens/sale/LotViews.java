@@ -4,7 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.gavel.desktop.model.AuctionBidders;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.bidform.Badge;
 import org.gavel.desktop.screens.bidform.BidStanding;
@@ -17,8 +19,10 @@ import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Purchases;
 import org.gavel.protocol.auction.SalePhase;
 import org.gavel.protocol.auction.Steps;
+import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.FixedPriceInfo;
 import org.gavel.protocol.client.LotInfo;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.notation.Categories;
 import org.gavel.protocol.text.Plurals;
@@ -234,13 +238,25 @@ public final class LotViews {
         return shown + (counts.size() > BUYERS_SHOWN ? "\nand " + (counts.size() - BUYERS_SHOWN) + " more" : "");
     }
 
-    public static String participants(SaleModel sale, ItemView item) {
-        List<String> names = sale.isKnown() ? sale.names().all() : List.of();
-        if (names.isEmpty()) {
+    /**
+     * Counts the participants who are connected. A bidder whose program has closed has not left, and is named apart.
+     */
+    public static String participants(SaleModel sale, ItemView item, AuctionBidders attached) {
+        if (!sale.isKnown() || sale.info().bidders().isEmpty()) {
             return item.clock().equals(ItemView.Clock.ENDED)
                     ? ""
-                    : !sale.isKnown() && item.price().bids() > 0 ? "Loading participants…" : "No participants yet";
+                    : !sale.isKnown() && item.price().bids() > 0 ? "Loading participants…" : "No participants";
         }
-        return Plurals.count(names.size(), "participant") + ": " + String.join(", ", names);
+        // A guest with a paddle bids through a web node, and so has no client.
+        Predicate<BidderInfo> isAway = one -> !sale.isOver()
+                && !sale.isUser(one.uid())
+                && one.paddle() == 0
+                && attached.isAbsent(Uid.parseHex(one.uid()));
+        List<String> present = sale.names().all(isAway.negate());
+        List<String> away = sale.names().all(isAway);
+        return (present.isEmpty()
+                        ? "No participants"
+                        : Plurals.count(present.size(), "participant") + ": " + String.join(", ", present))
+                + (away.isEmpty() ? "" : " · not connected: " + String.join(", ", away));
     }
 }

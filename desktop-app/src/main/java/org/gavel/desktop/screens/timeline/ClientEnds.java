@@ -31,7 +31,7 @@ final class ClientEnds {
         long index = acknowledged.entry().index();
         return TraceEvent.ofMessage(acknowledged.atMs(), acknowledged.peer(), acknowledged.protocol(), "delivered-received", acknowledged.group(), Uid.NOBODY,
             "delivers entry " + index + " from " + acknowledged.node().shortForm(), acknowledged.node(), TracedDelivery.of(acknowledged).messageNumber(index), "")
-            .atLogicalTime(acknowledged.logicalTime()).at(acknowledged.atMs(), acknowledged.clockErrorMs());
+            .about(index).atLogicalTime(acknowledged.logicalTime()).at(acknowledged.atMs(), acknowledged.clockErrorMs());
     }
 
     private static TraceEvent end(TraceEvent event) {

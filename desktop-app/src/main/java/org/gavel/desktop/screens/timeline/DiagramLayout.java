@@ -296,7 +296,7 @@ final class DiagramLayout {
             case DISCARD -> "Discarded";
             case NOMINATION -> "Own ID is back";
             case AUCTIONEER, MANAGER -> wording.place(entry) + " leads";
-            case CLIENT -> episode == null ? "" : episode.notes().getOrDefault(entry.number(), "");
+            case CLIENT -> clientNote(entry, episode);
             case ROUTINE ->
                 switch (event.type()) {
                     case DEAD -> "Gives up on " + wording.name(event.subject());
@@ -313,6 +313,14 @@ final class DiagramLayout {
                     default -> event.is(AuctionTraceKind.BID_LOST) ? "Bid lost" : "";
                 };
         };
+    }
+
+    /** A client that is not the bid's sender shows which entry it delivers, so that its order can be read. */
+    private static String clientNote(TimelineEntry entry, Episode episode) {
+        String note = episode == null ? "" : episode.notes().getOrDefault(entry.number(), "");
+        return note.isEmpty() && entry.event().entry() != null
+                ? "Entry " + entry.event().entry().index()
+                : note;
     }
 
     private SpaceTimeDiagram.Arrow arrow(SpaceTimeDiagram.Mark from, SpaceTimeDiagram.Mark to, int toLane) {

@@ -128,7 +128,7 @@ class BoardModelTest {
             + "\"endsAtMs\":60000,\"reason\":\"bid at least 55.00\"}"));
         tick(2_000);
         assertThat(model.sale("lamp-1").arrivals().newestFirst(MoneyFormat.PLAIN, model.sale("lamp-1")::nameOf)).containsExactly(new BidPanel.Bid(3, 1_900, "noa", false, "50.00"));
-        assertThat(model.sale("lamp-1").names().all()).containsExactly("noa");
+        assertThat(model.sale("lamp-1").names().all(any -> true)).containsExactly("noa");
     }
 
     @Test
@@ -154,7 +154,7 @@ class BoardModelTest {
         assertThat(row().mine()).isEqualTo(Mine.SELLING);
         assertThat(row().leftMs()).isEqualTo(40_000);
         assertThat(model.entry("lamp-1").incrementCents()).isEqualTo(700);
-        assertThat(model.sale("lamp-1").names().all()).containsExactly("noa");
+        assertThat(model.sale("lamp-1").names().all(any -> true)).containsExactly("noa");
     }
 
     @Test
@@ -287,7 +287,7 @@ class BoardModelTest {
         assertThat(row().mine()).isEqualTo(Mine.NOTHING);
         lamp.onEvent(Auctions.snapshot("lamp-1", 9, 300, "{\"type\":\"snapshot\",\"state\":\"running\",\"item\":{},\"participants\":[]}"));
         tick(4_000);
-        assertThat(model.sale("lamp-1").names().all()).as("left while the cluster was unreachable").isEmpty();
+        assertThat(model.sale("lamp-1").names().all(any -> true)).as("left while the cluster was unreachable").isEmpty();
     }
 
     @Test

@@ -131,6 +131,9 @@ class FaultMenuTest {
         confirm(20);
         awaitFault("Loss: 5% of the datagrams to all nodes");
         TestWindow.await("the loss ends by itself", () -> news().contains("Delay") && !news().contains("Loss"));
+        choose("Lose datagrams to bidders…");
+        confirm(900);
+        awaitFault("Loss: 40% of the datagrams to bidders");
         heal();
     }
 

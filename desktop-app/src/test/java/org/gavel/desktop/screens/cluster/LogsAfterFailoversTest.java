@@ -46,7 +46,7 @@ class LogsAfterFailoversTest {
         VotesModel model = VotesModel.of(afterTwoFailovers(1), LAMP, new MoneyFormat("€"));
         assertThat(world.active(LAMP).status().auction().entries()).noneMatch(EntrySummary::isNotable);
         assertThat(model.rows()).hasSize(4).allSatisfy(row -> assertThat(row.cells())
-                .filteredOn(cell -> cell.ticks() == 0)
+                .filteredOn(cell -> !cell.epoch().isEmpty())
                 .extracting(cell -> cell.epoch() + " " + cell.text())
                 .endsWith("1 €50", "2 no-op", "3 no-op"));
     }

@@ -1,7 +1,6 @@
 package org.gavel.desktop.screens.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +93,6 @@ class VotesModelTest {
                         1,
                         "3",
                         "€45",
-                        0,
                         Look.COMMITTED,
                         true,
                         "Entry 1, epoch 3: a bid of €45. Committed, as last seen."));
@@ -106,9 +104,8 @@ class VotesModelTest {
         EntrySummary noOp = new EntrySummary("empty", null, null);
         VotesModel model = model(
                 GroupState.SERVING, true, member("fig", Vote.VOTES, NodePresence.RESPONDING, 4, noOp, BID, noOp, noOp));
-        assertThat(model.rows().get(0).cells())
-                .extracting(EntryCell::text, EntryCell::ticks)
-                .containsExactly(tuple("no-op", 0), tuple("€45", 0), tuple("", 2));
+        assertThat(model.rows().get(0).cells()).extracting(EntryCell::text).containsExactly("no-op", "€45", "+2");
+        assertThat(model.columns().explainFolds()).isEqualTo("+2 is 2 entries not shown");
     }
 
     @Test

@@ -97,6 +97,35 @@ class DrawnDeliveriesTest {
     }
 
     @Test
+    void shouldSeeTheLastAcknowledgementOfAClientThatClosesAtOnce() {
+        SimulatedClient terminal = world.newClient("Ben");
+        terminal.bid(auction, cents).thenRun(() -> {
+            terminal.client().close();
+            terminal.host().atFlush(terminal.host()::crash);
+        });
+        run(500);
+
+        assertThat(of(TraceKind.DELIVERY_ACKNOWLEDGED)).hasSize(2);
+        assertThat(bidders().rows()).isEmpty();
+        bid(join("Anna"));
+        assertThat(of(TraceKind.DELIVERED_REPAIRED)).isEmpty();
+    }
+
+    @Test
+    void shouldGiveOneRowToAnAppThatHasWatchedBeforeItsUserGaveAName() {
+        Uid anna = new Uid(7);
+        world.newClient("", anna).client().watch(auction, event -> {});
+        run(500);
+
+        bid(world.newClient("Anna", anna));
+
+        assertThat(bidders().rows()).extracting(AuctionBidders.Row::name).containsExactly("Anna");
+        assertThat(of(TraceKind.DELIVERED_SENT))
+                .extracting(TraceEvent::peerName)
+                .containsOnly("Anna");
+    }
+
+    @Test
     void shouldFollowAnEntryOnlyToItsSenderInACrowd() {
         List<SimulatedClient> clients =
                 IntStream.range(0, 12).mapToObj(i -> join("Student " + i)).toList();

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.gavel.protocol.auction.Bidders;
+import org.gavel.protocol.auction.Participant;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
@@ -14,6 +15,7 @@ import org.gavel.protocol.wire.Message;
 
 /** One client that follows an auction. The link layer's acknowledgements tell how far it has the log. */
 final class AttachedClient implements SendObserver {
+    private final AuctionReplica replica;
     private final DeliveryTrace trace;
     private final Set<Long> resent = BoundedCollections.set(DeliveryReport.RESENT_MAX);
 
@@ -25,7 +27,8 @@ final class AttachedClient implements SendObserver {
     private long acknowledged;
     private long resends;
 
-    AttachedClient(DeliveryTrace trace) {
+    AttachedClient(AuctionReplica replica, DeliveryTrace trace) {
+        this.replica = replica;
         this.trace = trace;
     }
 
@@ -49,12 +52,24 @@ final class AttachedClient implements SendObserver {
         return request.isRelay();
     }
 
-    /** Returns the name under which people know the client. */
+    /** Returns the name under which people know the client. An app may have attached before its user gave a name. */
     String name() {
         if (isWebNode()) {
             return "Phones";
         }
-        return ref.name().isBlank() ? ref.uid().shortForm() : ref.name();
+        return replica.state()
+                .participant(bidder())
+                .map(Participant::name)
+                .orElse(ref.name().isBlank() ? bidder().shortForm() : ref.name());
+    }
+
+    DeliveryReport.Part part() {
+        if (isWebNode()) {
+            return DeliveryReport.Part.WEB_NODE;
+        }
+        return replica.state().participant(bidder()).isPresent()
+                ? DeliveryReport.Part.BIDDER
+                : DeliveryReport.Part.WATCHER;
     }
 
     void onGuest(Uid guest) {
@@ -86,8 +101,8 @@ final class AttachedClient implements SendObserver {
         }
     }
 
-    DeliveryReport.Client report(DeliveryReport.Part part) {
+    DeliveryReport.Client report() {
         return new DeliveryReport.Client(
-                ref.uid(), bidder(), name(), part, guests.size(), acknowledged, resends, List.copyOf(resent));
+                ref.uid(), bidder(), name(), part(), guests.size(), acknowledged, resends, List.copyOf(resent));
     }
 }

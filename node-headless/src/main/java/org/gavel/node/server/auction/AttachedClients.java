@@ -3,6 +3,7 @@ package org.gavel.node.server.auction;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.gavel.protocol.auction.RelayedBid;
+import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
@@ -24,6 +26,9 @@ import org.gavel.protocol.wire.Message;
 final class AttachedClients {
     /** The most participants that can be attached to one auction. */
     static final int ATTACHED_MAX = 10_000;
+
+    /** A client allows its auctioneer as many. */
+    private static final int MISSED_HEARTBEATS_MAX = 3;
 
     private final NodeContext context;
     private final Auctions.Listener node;
@@ -82,27 +87,27 @@ final class AttachedClients {
         return attached.size() > DeliveryReport.CLIENTS_MAX;
     }
 
-    /** Describes a few clients. Web nodes and bidders come before those who only watch. */
+    /** Describes a few of the clients that respond. Web nodes and bidders come before those who only watch. */
     DeliveryReport report() {
-        Set<AttachedClient> chosen = attached.values().stream()
-                .sorted(Comparator.comparing(this::part))
+        List<AttachedClient> responding =
+                attached.values().stream().filter(this::responds).toList();
+        Set<AttachedClient> chosen = responding.stream()
+                .sorted(Comparator.comparing(AttachedClient::part))
                 .limit(DeliveryReport.CLIENTS_MAX)
                 .collect(Collectors.toSet());
         return new DeliveryReport(
-                attached.values().stream()
+                responding.stream()
                         .filter(chosen::contains)
-                        .map(client -> client.report(part(client)))
+                        .map(AttachedClient::report)
                         .toList(),
-                attached.size() - chosen.size());
+                responding.size() - chosen.size());
     }
 
-    private DeliveryReport.Part part(AttachedClient client) {
-        if (client.isWebNode()) {
-            return DeliveryReport.Part.WEB_NODE;
-        }
-        return replica.state().participant(client.bidder()).isPresent()
-                ? DeliveryReport.Part.BIDDER
-                : DeliveryReport.Part.WATCHER;
+    /** A client that has vanished is dropped only once an entry goes unacknowledged, but its heartbeats stop before. */
+    private boolean responds(AttachedClient client) {
+        long heartbeatMs =
+                Math.max(ClientSettings.HEARTBEAT_MS, context.settings().heartbeatMs());
+        return context.links().silentMs(client.ref().peer()) <= MISSED_HEARTBEATS_MAX * heartbeatMs;
     }
 
     /** Counts the phones behind a web node. */
@@ -138,7 +143,7 @@ final class AttachedClients {
         long next = resumes ? from : applied + 1;
         String snapshot = resumes ? "" : replica.state().snapshot().toJson();
         AttachedClient served =
-                Objects.requireNonNullElseGet(attached.get(client.peer()), () -> new AttachedClient(trace));
+                Objects.requireNonNullElseGet(attached.get(client.peer()), () -> new AttachedClient(replica, trace));
         Message answer = new AuctionMessage.Attached(replica.auctionId(), context.self(), next, snapshot);
         if (!context.links().send(client, replica.number(), answer, served)) {
             return; // The send window is full. The client will ask again.

@@ -227,6 +227,14 @@ public final class Auctioneer {
         }
     }
 
+    /** Stops delivering to a client that has closed. */
+    public void onGoodbye(NodeRef sender) {
+        if (serves(sender.peer())) {
+            clients.onPeerGone(sender.peer());
+            context.links().close(sender);
+        }
+    }
+
     void onPeerGone(PeerId peer) {
         clients.onPeerGone(peer);
         replacement.onLinkClosed(peer);

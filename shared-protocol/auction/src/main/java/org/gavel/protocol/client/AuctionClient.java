@@ -394,6 +394,7 @@ public final class AuctionClient {
         polls.close();
         direct.close();
         censuses.close();
+        context.auctioneers().sayGoodbye(self);
         eachSession(AuctionSession::close);
     }
 

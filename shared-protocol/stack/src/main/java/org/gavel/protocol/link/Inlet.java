@@ -140,6 +140,7 @@ final class Inlet {
             link.heardAt = from;
             link.heardKey = senderKey();
             link.touchedMs = host.nowMs();
+            link.heardMs = link.touchedMs;
             layer.whereabouts().onDatagram(link.peer, from, link.address());
             onAcknowledgement(link, from, header);
         } else {
@@ -236,6 +237,7 @@ final class Inlet {
         }
         link.heardAt = from;
         link.heardKey = senderKey();
+        link.heardMs = host.nowMs();
         if (!header.isData()) {
             onAnnouncement(link, from, header);
             return;

@@ -26,6 +26,8 @@ final class Link {
     /** By which key whoever sent that is known ({@link Host#senderKey}). */
     String heardKey = "";
     long touchedMs;
+    /** When the last datagram of the peer arrived. */
+    long heardMs;
     /** It stands in the list of those to be flushed. */
     boolean dirty;
 

@@ -366,6 +366,12 @@ public final class LinkLayer implements Links, DatagramReceiver {
     }
 
     @Override
+    public long silentMs(PeerId peer) {
+        Link link = links.find(peer);
+        return link == null ? 0 : host.nowMs() - link.heardMs;
+    }
+
+    @Override
     public long roundTripMicros(NodeRef peer) {
         Link link = links.find(peer.peer());
         return link == null ? 0 : link.send.roundTrip.smoothedMicros();

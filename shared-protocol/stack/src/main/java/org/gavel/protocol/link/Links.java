@@ -86,6 +86,11 @@ public interface Links {
     /** Ends {@link #watch}. */
     default void unwatch(NodeRef peer) { }
 
+    /** Returns for how long nothing has arrived from this peer, or 0 if there is no link to it. */
+    default long silentMs(PeerId peer) {
+        return 0;
+    }
+
     /** Smoothed round trip in microseconds, or 0 if unknown. */
     long roundTripMicros(NodeRef peer);
 

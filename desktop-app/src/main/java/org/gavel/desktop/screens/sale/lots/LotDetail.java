@@ -7,6 +7,7 @@ import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.model.AuctionBidders;
 import org.gavel.desktop.screens.bidform.BidForm;
 import org.gavel.desktop.screens.bidform.BidStanding;
 import org.gavel.desktop.screens.bidform.HistoryList;
@@ -118,7 +119,11 @@ public final class LotDetail extends VBox {
         Visibility.show(!ofLots && !item.clock().equals(ItemView.Clock.ENDED), form);
         Visibility.show(
                 !ofLots && heightEm() >= CHART_FROM_EM && sale.isSingleAuction() && lotHistory.hasChart(), chart);
-        caption.setText(ofLots ? "" : LotViews.participants(sale, item));
+        caption.setText(
+                ofLots
+                        ? ""
+                        : LotViews.participants(
+                                sale, item, AuctionBidders.of(desk.view().get(), sale.id())));
     }
 
     void showLot(SaleModel sale, LotRow row, ItemView item) {
