@@ -104,8 +104,11 @@ class OneRingTest {
             int from = drawn.indexOf(hop.node());
             for (int step = 1; step < Math.floorMod(drawn.indexOf(hop.peer()) - from, drawn.size()); step++) {
                 Uid passed = drawn.get((from + step) % drawn.size());
-                boolean takesPart =
-                        hops.stream().anyMatch(other -> other.node().equals(passed) && other.epoch() == hop.epoch());
+                // A replacement may join in time to pass the announcement on, so only tokens show who takes part.
+                boolean takesPart = hops.stream()
+                        .anyMatch(other -> other.is(TraceKind.TOKEN_SENT)
+                                && other.node().equals(passed)
+                                && other.epoch() == hop.epoch());
                 assertThat(takesPart && !tried.contains(List.of(hop.node(), passed)))
                         .as("seed %d: %s %s, past %s in %s", seed, hop.node(), hop.sentence(), passed, drawn)
                         .isFalse();
