@@ -16,8 +16,11 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.verification.simulation.SimulatedClient;
+import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.AuctionClient;
 import org.gavel.protocol.client.StartRequest;
+import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -265,6 +268,32 @@ class StoriesOnScreenTest {
                 "asks all nodes for the auctioneer",
                 "amber answers",
                 "asks for the entries from");
+    }
+
+    @Test
+    void shouldShowABidderWhoWasCutOffFetchWhatSheHasMissed() {
+        start(AUCTION_MS);
+        bid("Cleo", 40_00);
+        studio.inWorld(world -> {
+            List<SimulatedHost> cleo = world.clients().stream()
+                    .filter(client -> client.name().equals("Cleo"))
+                    .map(SimulatedClient::host)
+                    .toList();
+            world.partition(
+                    cleo, world.nodes().stream().map(SimulatedNode::host).toList());
+            return null;
+        });
+        studio.pass(6_000);
+        bid("Ben", 45_00);
+        studio.inWorld(world -> {
+            world.heal();
+            return null;
+        });
+
+        assertSteps(
+                replay("Cleo is back", "Search", "Answer", "Catch up"),
+                "Cleo asks for the entries from 5 on",
+                "ember sends entries 5 to 6");
     }
 
     @Test

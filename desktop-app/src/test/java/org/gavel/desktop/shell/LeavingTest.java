@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javafx.event.Event;
 import javafx.scene.control.Button;
+import javafx.scene.control.Label;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.stage.WindowEvent;
@@ -248,6 +249,9 @@ class LeavingTest {
                     () -> window.find(Ids.Preferences.APPLY, Button.class).fire());
             TestWindow.await(
                     "the new name", () -> window.window().settings().name().equals("Tove"));
+            assertThat(TestWindow.call(
+                            () -> window.find("my-identity", Label.class).getText()))
+                    .endsWith("by the ID " + window.window().settings().bidder().shortForm() + ".");
             assertThat(feed.isClosed()).isFalse();
             assertThat(opened).isEmpty();
             assertThat(window.window().settings().port())

@@ -110,11 +110,6 @@ public final class Recorder {
         return copy;
     }
 
-    /** Something was heard at this time, or before it. */
-    public boolean reaches(long atMs) {
-        return !moments.isEmpty() && moments.element().atMs() <= atMs;
-    }
-
     /** @return how many moments are kept */
     public int size() {
         return moments.size();

@@ -11,6 +11,7 @@ import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.model.election.Transfer;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TracedCommit;
+import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 
@@ -118,7 +119,9 @@ final class EntrySteps {
                     stage,
                     participants(next) + (next.size() == 1 ? " has" : " have") + " not acknowledged entry " + index
                             + ", so it is sent again"
-                            + (resends.isEmpty() && left > next.size() ? ", " + left + " more times in all" : ""),
+                            + (resends.isEmpty() && left > next.size()
+                                    ? ", and then " + Plurals.count(left - next.size(), "more time")
+                                    : ""),
                     "The entry or its acknowledgement was lost. A bidder holds later entries back until it has this one.",
                     next,
                     event -> delivery(event, resends));

@@ -152,7 +152,8 @@ final class FollowerTeller implements Teller {
         String instead = draft.evidence
                 .inGroup(caughtUp, AuctionTraceKind.VOTE_ENDED)
                 .filter(follows.and(event -> granted.entry().equals(event.entry())))
-                .map(event -> ", in place of " + draft.name(event.peer()))
+                .map(event -> ", in place of "
+                        + (event.peer().equals(event.node()) ? "the auctioneer" : draft.name(event.peer())))
                 .findFirst()
                 .orElse("");
         draft.show(draft.views.after(granted.atMs(), view -> true));

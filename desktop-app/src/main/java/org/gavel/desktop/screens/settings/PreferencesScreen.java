@@ -39,6 +39,8 @@ public final class PreferencesScreen implements Screen {
     @FXML
     private Label nameMessage;
     @FXML
+    private Label identity;
+    @FXML
     private TextField bind;
     @FXML
     private Label bindMessage;
@@ -123,6 +125,7 @@ public final class PreferencesScreen implements Screen {
 
     private void check() {
         ConnectionForm form = form();
+        identity.setText("Other bidders see this name. The nodes know you by the ID " + desk.settings().bidder().shortForm() + ".");
         show(form.nameMessage(), nameMessage);
         show(form.bindMessage(), bindMessage);
         show(form.portMessage(), portMessage);

@@ -34,11 +34,11 @@ public final class HelpSheet {
                     new Key("R", "Restart a node on this computer"),
                     new Key("Space", "Freeze the node for a while"),
                     new Key("G", "Go to the guide"),
-                    new Key("Esc", "Close the inspector, or leave a replay")),
+                    new Key("Esc", "Close the inspector, or end a replay")),
             new Section(
-                    "Elections",
-                    new Key("E", "Replay the last or the next one"),
-                    new Key("P / S", "Play or pause / skip to the result"),
+                    "Stories",
+                    new Key("E", "Replay the last election"),
+                    new Key("P / S", "Play or pause / skip to the end"),
                     new Key(". / ,", "Next step / previous step")),
             new Section(
                     "Auctions",
@@ -61,7 +61,7 @@ public final class HelpSheet {
             new Section(
                     "Timeline",
                     new Key("Page ↓ ↑", "Next or previous bid or election"),
-                    new Key("Enter", "Replay the selected election"),
+                    new Key("Enter", "Replay the selected story"),
                     new Key("+ - / End", "Zoom / follow new events")),
             new Section(
                     "Presenting",

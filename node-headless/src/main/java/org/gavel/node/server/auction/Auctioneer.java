@@ -173,9 +173,8 @@ public final class Auctioneer {
     }
 
     private void onAttach(NodeRef client, AuctionMessage.Attach attach) {
-        boolean wasAttached = clients.find(client.peer()) != null;
         clients.onAttach(client, attach, this::pausedNotice);
-        if (!wasAttached && clients.find(client.peer()) != null) {
+        if (clients.find(client.peer()) != null) {
             arrivals.onAttached(clients.find(client.peer()), attach.fromIndex());
         }
     }
