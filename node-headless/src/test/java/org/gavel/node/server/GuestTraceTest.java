@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.node.web.view.WebModel;
+import org.gavel.protocol.monitor.DeliveryReport;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 import org.junit.jupiter.api.Test;
@@ -30,5 +31,11 @@ class GuestTraceTest {
                 .extracting(TraceEvent::peerName)
                 .containsExactly("Ada", "clara", "Ada", "Ben", "clara", "Ben");
         assertThat(events).extracting(TraceEvent::sentence).noneMatch(sentence -> sentence.contains("web-"));
+        assertThat(cluster.alive().stream()
+                        .flatMap(node -> node.node.auctions().all().stream())
+                        .flatMap(auction -> auction.auctioneerRole().deliveries().clients().stream()))
+                .filteredOn(client -> client.part() == DeliveryReport.Part.WEB_NODE)
+                .extracting(DeliveryReport.Client::phones)
+                .containsExactly(2);
     }
 }

@@ -34,14 +34,17 @@ final class AttachedClient implements SendObserver {
 
     /** Records a request for the log, which a client repeats after a gap. */
     void onAttach(NodeRef client, AuctionMessage.Attach attach) {
-        ref = new NodeRef(client.uid(), client.incarnation(), client.address(), attach.name(), client.process());
+        ref = client;
         request = attach;
         acknowledged = Math.max(acknowledged, attach.fromIndex() - 1);
     }
 
-    /** Returns the client under the name that it gave. */
     NodeRef ref() {
         return ref;
+    }
+
+    NodeRef named() {
+        return new NodeRef(ref.uid(), ref.incarnation(), ref.address(), name(), ref.process());
     }
 
     Uid bidder() {
@@ -60,7 +63,7 @@ final class AttachedClient implements SendObserver {
         return replica.state()
                 .participant(bidder())
                 .map(Participant::name)
-                .orElse(ref.name().isBlank() ? bidder().shortForm() : ref.name());
+                .orElse(request.name().isBlank() ? bidder().shortForm() : request.name());
     }
 
     DeliveryReport.Part part() {

@@ -77,10 +77,14 @@ final class AttachedClients {
         return attached.values().stream().map(AttachedClient::ref).toList();
     }
 
-    /** Returns the client under the name that it gave, or null if it is not attached. */
+    /** Returns the client under the name by which people know it, or null if it is not attached. */
     NodeRef find(PeerId peer) {
         AttachedClient client = attached.get(peer);
-        return client == null ? null : client.ref();
+        return client == null ? null : client.named();
+    }
+
+    boolean contains(PeerId peer) {
+        return attached.containsKey(peer);
     }
 
     private boolean isCrowd() {

@@ -124,7 +124,7 @@ public final class Auctioneer {
 
     /** Returns whether this node delivers the log to this client. */
     public boolean serves(PeerId client) {
-        return clients.find(client) != null;
+        return clients.contains(client);
     }
 
     /** Returns how far the log has reached those clients. */
