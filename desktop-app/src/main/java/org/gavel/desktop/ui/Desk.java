@@ -130,9 +130,14 @@ public interface Desk {
 
     /** Notes a fault under the present time once its command has succeeded, and returns the command. */
     default <T> CompletableFuture<T> noteFault(String text, CompletableFuture<T> command) {
+        return noteFault(text, Uid.NOBODY, command);
+    }
+
+    /** Notes a fault that takes this node down. */
+    default <T> CompletableFuture<T> noteFault(String text, Uid victim, CompletableFuture<T> command) {
         long atMs = view().get().nowMs();
         userFaults().onRequested();
-        command.thenRunAsync(() -> userFaults().add(atMs, text), ui());
+        command.thenRunAsync(() -> userFaults().add(new UserFaults.Fault(atMs, text, victim)), ui());
         return command;
     }
 

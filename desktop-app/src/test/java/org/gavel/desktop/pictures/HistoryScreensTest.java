@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import javafx.geometry.Bounds;
 import javafx.scene.Node;
-import javafx.scene.control.MenuButton;
 import javafx.scene.control.TableView;
 import javafx.scene.input.KeyCode;
 import org.gavel.desktop.export.PngFile;
@@ -83,12 +82,8 @@ class HistoryScreensTest {
         studio.answer(house.bid(id, 50_00, null));
         studio.open(ScreenId.AUCTIONS);
         expect("running", "#bid-ladder", "Bid refused", "maximum");
-        assertThat(TestWindow.call(() -> studio.shows("end-auction"))).isFalse();
 
-        TestWindow.run(() -> ((MenuButton) studio.app().scene().lookup("#end-auction-menu"))
-                .getItems()
-                .get(0)
-                .fire());
+        studio.press(Ids.Auctions.END);
         studio.press(Ids.yes(Ids.Auctions.END_QUESTION));
         expect("ended", "#bid-ladder", "Ended early by " + Studio.BIDDER, "Sold");
     }

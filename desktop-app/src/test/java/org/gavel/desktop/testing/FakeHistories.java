@@ -25,6 +25,7 @@ public final class FakeHistories implements AuctionHistories {
     public final List<HistoryQuery> queries = new CopyOnWriteArrayList<>();
     public final List<LateBid> late = new CopyOnWriteArrayList<>();
     public volatile long unrecorded;
+    public volatile OptionalLong restedSinceMs = OptionalLong.empty();
     public volatile RuntimeException failure;
 
     public static HistoryLine bid(long seq, String name, long cents) {
@@ -75,7 +76,7 @@ public final class FakeHistories implements AuctionHistories {
                 0,
                 0,
                 unrecorded,
-                HistoryPage.Status.RUNNING));
+                HistoryPage.Status.RUNNING, restedSinceMs));
     }
 
     @Override

@@ -21,6 +21,8 @@ public record Banner(Kind kind, String sentence, String details, long group) {
         NO_AUCTION_QUORUM,
         /** The nodes that the app hears are on several sides of a partition. */
         SPLIT,
+        /** A lab has resumed auctions from an earlier day, which the user can end. */
+        RESTED,
         /** The user cut the power, and can restore it. */
         POWER_OFF
     }

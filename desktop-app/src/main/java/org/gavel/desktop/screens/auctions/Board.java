@@ -91,7 +91,7 @@ final class Board extends HBox {
         open.getStyleClass().add("accent");
         open.setMinWidth(USE_PREF_SIZE);
         open.setOnAction(event -> actions.openSale().run());
-        detail.addToFoot(state, release, resume, end, end.menu(), open);
+        detail.addToFoot(state, release, resume, end, open);
     }
 
     /** Returns the area on which a lot list can be dropped. */

@@ -23,7 +23,7 @@ import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
 
-/** Lists the machines with their nodes. It is hidden while there is only one machine. */
+/** Lists the machines with their nodes. It is hidden while there is only one machine, or each has one node. */
 final class MachinesCard extends VBox {
     private static final PseudoClass SILENT = PseudoClass.getPseudoClass("silent");
 
@@ -60,7 +60,7 @@ final class MachinesCard extends VBox {
                 .flatMap(side -> side.nodes().stream())
                 .toList();
         List<MachineView> machines = MachineView.several(view);
-        Visibility.show(!machines.isEmpty(), this);
+        Visibility.show(machines.stream().anyMatch(machine -> machine.nodes().size() > 1), this);
         List<Row> now = machines.stream()
                 .map(machine -> row(
                         machine,

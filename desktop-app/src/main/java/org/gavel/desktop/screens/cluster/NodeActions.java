@@ -74,8 +74,8 @@ final class NodeActions {
             case KILL -> questions.confirmStop(action, node, comeback -> kill(node, comeback, commands));
             case SHUT_DOWN -> questions.confirmStop(action, node, comeback -> shutDown(node, comeback));
             case FORGET -> questions.confirm(action, node, () -> forget(node, commands));
-            case PAUSE -> questions.seconds(action, node, s -> report(action, node, desk.noteFault("You paused " + node.name(), inject(uid, Kind.PAUSE, s * 1_000L))));
-            case ISOLATE -> questions.seconds(action, node, s -> report(action, node, desk.noteFault("You isolated " + node.name(), inject(uid, Kind.ISOLATE, s * 1_000L))));
+            case PAUSE -> questions.seconds(action, node, s -> report(action, node, desk.noteFault("You paused " + node.name(), node.uid(), inject(uid, Kind.PAUSE, s * 1_000L))));
+            case ISOLATE -> questions.seconds(action, node, s -> report(action, node, desk.noteFault("You isolated " + node.name(), node.uid(), inject(uid, Kind.ISOLATE, s * 1_000L))));
             case RESTART -> report(action, node, desk.noteFault("You restarted " + node.name(), commands.restart(uid)));
             case DISMISS -> desk.feed().dismiss(uid.toString());
         }
@@ -120,7 +120,7 @@ final class NodeActions {
     private void shutDown(NodeView node, Comeback comeback) {
         planReturn(node, comeback);
         long downMs = comeback == Comeback.AT_ONCE ? 0 : Comeback.DOWN_MS_MAX;
-        report(NodeAction.SHUT_DOWN, node, desk.noteFault("You shut down " + node.name(), inject(node.uid(), Kind.SHUTDOWN, downMs)));
+        report(NodeAction.SHUT_DOWN, node, desk.noteFault("You shut down " + node.name(), node.uid(), inject(node.uid(), Kind.SHUTDOWN, downMs)));
     }
 
     private void planReturn(NodeView node, Comeback comeback) {
@@ -150,7 +150,7 @@ final class NodeActions {
             }
         }, desk.ui());
         killed.thenRun(() -> onKilled.accept(node.uid()));
-        report(NodeAction.KILL, node, desk.noteFault("You killed " + node.name(), killed));
+        report(NodeAction.KILL, node, desk.noteFault("You killed " + node.name(), node.uid(), killed));
     }
 
     /** The same as keys and buttons; what is not possible is grey and says why. */

@@ -94,7 +94,7 @@ final class SidePanel extends VBox {
                     present,
                     desk.board().get(),
                     bids.bids(bids.auctionId()),
-                    desk.userFaults().all(),
+                    desk.userFaults().notToldBy(present.episodes()),
                     new StoryLines(desk.past().stories().all(), bids.auctionId())));
             if (lower.getHeight() < MACHINES_FROM_EM * desk.letters().get()) {
                 Visibility.show(false, machines);

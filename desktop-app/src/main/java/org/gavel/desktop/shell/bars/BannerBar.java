@@ -32,6 +32,7 @@ final class BannerBar extends VBox {
     private static final int SHOWN_MAX = 2;
 
     private final PowerSwitch power;
+    private final RestedLab rested;
     /** The lines are updated in place, because their details change every second and a click must not be lost. */
     private final List<Line> lines = new ArrayList<>();
 
@@ -39,7 +40,8 @@ final class BannerBar extends VBox {
     /** The sentences that the user has closed. One is shown again if it goes away and comes back. */
     private final Set<String> closed = new HashSet<>();
 
-    BannerBar(Desk desk) {
+    BannerBar(Desk desk, RestedLab rested) {
+        this.rested = rested;
         power = new PowerSwitch(desk);
         setId(Ids.BANNERS);
         getStyleClass().add("banners");
@@ -76,6 +78,7 @@ final class BannerBar extends VBox {
         private final Label details = Labels.wrapping("", "subtle", "small");
         private final Hyperlink more = new Hyperlink();
         private final Button restore = new Button("Restore power");
+        private final Button end = new Button();
         private boolean open;
 
         Line() {
@@ -92,11 +95,13 @@ final class BannerBar extends VBox {
             restore.getStyleClass().add("accent");
             restore.setMinWidth(Region.USE_PREF_SIZE);
             restore.setOnAction(event -> power.startStoppedNodes());
+            end.setMinWidth(Region.USE_PREF_SIZE);
+            end.setOnAction(event -> rested.askToEnd());
             Button close = new Button(null, new FontIcon(Feather.X));
             close.getStyleClass().addAll("flat", "button-icon");
             close.setAccessibleText("Close this banner");
             close.setOnAction(event -> closed.add(sentence.getText()));
-            getChildren().addAll(icon, text, more, restore, close);
+            getChildren().addAll(icon, text, more, restore, end, close);
         }
 
         void show(Banner banner) {
@@ -104,13 +109,17 @@ final class BannerBar extends VBox {
                     .setAll("banner", (banner.isAboutQuorum() ? Banner.Kind.NO_QUORUM : banner.kind()).name().toLowerCase(Locale.ROOT).replace('_', '-'));
             icon.setIconCode(
                     switch (banner.kind()) {
-                        case NOTICE -> Feather.INFO;
+                        case NOTICE, RESTED -> Feather.INFO;
                         case WARNING, NO_QUORUM, NO_AUCTION_QUORUM, SPLIT -> Feather.ALERT_TRIANGLE;
                         case POWER_OFF -> Feather.POWER;
                     });
             boolean restorable = banner.kind() == Banner.Kind.POWER_OFF && power.isAvailable();
             restore.setId(restorable ? PowerSwitch.RESTORE_ID : null);
             Visibility.show(restorable, restore);
+            boolean endable = banner.kind() == Banner.Kind.RESTED && rested.canEnd();
+            end.setId(endable ? RestedLab.END_ID : null);
+            end.setText(rested.verb() + "…");
+            Visibility.show(endable, end);
             sentence.setText(banner.sentence());
             details.setText(banner.details());
             arrange();

@@ -26,6 +26,7 @@ public final class Bars extends VBox {
     private final ReplayBar replay;
     private final SimulationBar simulation;
     private final BannerBar banners;
+    private final RestedLab rested;
     private final VBox controls;
     private final BooleanProperty inEvent = new SimpleBooleanProperty();
     /** The header of an event's workspace. It is null above a replay. */
@@ -42,7 +43,8 @@ public final class Bars extends VBox {
         this.desk = desk;
         this.top = top;
         this.replay = replay;
-        banners = new BannerBar(desk);
+        rested = new RestedLab(desk);
+        banners = new BannerBar(desk, rested);
         simulation = new SimulationBar();
         controls = new VBox(top.root(), simulation, replay);
         controls.getStyleClass().add("dials");
@@ -103,10 +105,10 @@ public final class Bars extends VBox {
             top.show(front, view);
             // The Cluster screen has a slot for news. In full screen, only the banner can restore the power.
             boolean hasSlot = front == ScreenId.CLUSTER && !view.nodes().isEmpty();
-            banners.show(Stream.concat(view.banners().stream(), labDoubt(front, view).stream())
-                    .filter(banner -> front != ScreenId.LEARN)
+            banners.show(Stream.concat(Stream.concat(view.banners().stream(), labDoubt(front, view).stream())
                     .filter(banner ->
-                            !hasSlot || banner.kind() == Banner.Kind.POWER_OFF && !Visibility.isVisible(controls))
+                            !hasSlot || banner.kind() == Banner.Kind.POWER_OFF && !Visibility.isVisible(controls)), rested.banner().stream())
+                    .filter(banner -> front != ScreenId.LEARN)
                     .toList());
         }
         simulation.show(desk.feed());

@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.auctions;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import javafx.scene.control.Button;
 import javafx.scene.control.ListView;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.bidform.Badge;
@@ -33,8 +34,8 @@ class RestartTest extends AuctionsWindow {
         TestWindow.await("the snapshot is shown", () -> message().equals("Min bid is 65.00"));
 
         assertThat(TestWindow.call(() -> cards().items().get(0).badge())).isEqualTo(Badge.OUTBID);
-        assertThat(isThere(Ids.Auctions.END)).isFalse();
-        assertThat(isThere(Ids.Auctions.END + "-menu")).isTrue();
+        assertThat(isThere(Ids.Auctions.END)).isTrue();
+        assertThat(window.find(Ids.Auctions.END, Button.class).getStyleClass()).contains("link");
     }
 
     @Test
@@ -53,6 +54,7 @@ class RestartTest extends AuctionsWindow {
                 .extracting(HistoryRow::bidder, HistoryRow::amount, HistoryRow::highest)
                 .containsExactly(HistoryRow.YOU, "55.00", false);
         assertThat(isThere(Ids.Auctions.END)).isTrue();
+        assertThat(window.find(Ids.Auctions.END, Button.class).getStyleClass()).doesNotContain("link");
         assertThat(TestWindow.call(() -> window.window().preferences().get().bids()))
                 .isEqualTo(older);
     }

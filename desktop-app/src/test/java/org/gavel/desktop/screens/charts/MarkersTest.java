@@ -130,8 +130,8 @@ class MarkersTest {
         charts.tick(view);
 
         charts.setFaults(List.of(
-                new UserFaults.Fault(nowMs - 70_000, "You killed birch"),
-                new UserFaults.Fault(nowMs, "You killed amber")));
+                new UserFaults.Fault(nowMs - 70_000, "You killed birch", Uid.NOBODY),
+                new UserFaults.Fault(nowMs, "You killed amber", Uid.NOBODY)));
 
         assertThat(charts.markers(nowMs - 60_000)).containsExactly(new Marker(nowMs, nowMs, "You killed amber", null));
     }

@@ -110,7 +110,7 @@ class ActivityModelTest {
                 .limit(100)
                 .mapToObj(seq -> new BidPanel.Bid(seq, feed.nowMs() + seq, "tove", seq == 100, "€" + seq))
                 .toList();
-        faults.add(feed.nowMs() + 100, "You paused amber");
+        faults.add(new UserFaults.Fault(feed.nowMs() + 100, "You paused amber", Uid.NOBODY));
         assertThat(lines())
                 .containsExactly(
                         "You bid €100 / Accepted and stored by a majority",

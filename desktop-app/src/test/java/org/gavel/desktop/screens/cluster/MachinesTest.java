@@ -10,6 +10,7 @@ import javafx.css.PseudoClass;
 import javafx.scene.Node;
 import org.gavel.desktop.export.PngFile;
 import org.gavel.desktop.feed.SimulatedFeed;
+import org.gavel.desktop.model.MachineView;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.testing.VirtualTime;
@@ -26,6 +27,16 @@ class MachinesTest {
         try (TestWindow window = TestWindow.open(FakeFeed.ringOf(6))) {
             TestWindow.await("the ring", () -> count(window, ".node-figure") == 6);
             assertThat(TestWindow.call(() -> count(window, ".machine-row"))).isZero();
+            assertThat(window.find(ClusterIds.MACHINES, Node.class).isVisible()).isFalse();
+        }
+    }
+
+    @Test
+    void shouldListNoMachinesIfEachHasOneNode() {
+        SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 7, 4, new Uid(7), "mika");
+        try (TestWindow window = TestWindow.open(feed, TestWindow.preferences(), 1_366, 768)) {
+            TestWindow.await("four machines", () -> MachineView.several(window.window().view().get()).size() == 4);
+            TestWindow.pass(1_000);
             assertThat(window.find(ClusterIds.MACHINES, Node.class).isVisible()).isFalse();
         }
     }

@@ -3,10 +3,12 @@ package org.gavel.desktop.screens.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.TextField;
+import javafx.scene.text.Text;
 import org.gavel.desktop.feed.ShortIds;
 import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.ClusterView;
@@ -15,6 +17,7 @@ import org.gavel.desktop.model.faults.UserFaults;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -56,6 +59,13 @@ class StagedCasesTest {
                 .fire());
     }
 
+    private String activity() {
+        return window.window().scene().lookup("#" + ClusterIds.SIDE).lookupAll("*").stream()
+                .filter(node -> node instanceof Text && Visibility.isVisible(node))
+                .map(node -> ((Text) node).getText())
+                .collect(Collectors.joining(" "));
+    }
+
     private void press(String id) {
         TestWindow.await(id, () -> window.find(id, Button.class).getParent().isVisible());
         TestWindow.run(() -> window.find(id, Button.class).fire());
@@ -79,6 +89,9 @@ class StagedCasesTest {
                         text -> assertThat(text).isEqualTo("You added the node 0080"),
                         text -> assertThat(text).isEqualTo("You added the node 0500"),
                         text -> assertThat(text).startsWith("You shut down "));
+        TestWindow.run(() -> window.window().selectedNode().set(Uid.NOBODY));
+        TestWindow.await("Activity lists the shutdown", () -> activity().contains("was shut down by"));
+        assertThat(TestWindow.call(this::activity)).contains("You added").doesNotContain("You shut down");
     }
 
     @Test

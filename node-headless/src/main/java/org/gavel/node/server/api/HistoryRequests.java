@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -53,6 +54,7 @@ final class HistoryRequests {
             boolean isStaff,
             HistoryPage.Status status,
             long lineage,
+            OptionalLong restedSinceMs,
             IntFunction<RemovalPreview> removal,
             BiFunction<String, Integer, RemovalPreview> undo) {}
 
@@ -148,7 +150,8 @@ final class HistoryRequests {
                                 ? HistoryPage.Status.OVER
                                 : HistoryPage.Status.UNCONFIRMED,
                         lineage(current.ring().foundation(), current.ring().group()),
-                        paddle -> history.previewRemoval(List.of(), paddle),
+ OptionalLong.empty(),
+ paddle -> history.previewRemoval(List.of(), paddle),
                         (lot, paddle) -> new RemovalPreview(List.of(), List.of())));
     }
 
@@ -183,7 +186,8 @@ final class HistoryRequests {
                         isStaff,
                         status,
                         lineage(auction.number(), auction.group()),
-                        state::previewRemoval,
+ status == HistoryPage.Status.RUNNING ? state.restedSinceMs(auction.clock().nowMs(), context.host().wallClockMs()) : OptionalLong.empty(),
+ state::previewRemoval,
                         state::previewUndo)));
     }
 
@@ -227,6 +231,7 @@ final class HistoryRequests {
         }
         boolean isStaff = isOwnView && found.isStaff;
         return withCorrections(found.history.page(query, reader, isStaff, found.status, found.lineage), found, isStaff)
+.withRest(found.restedSinceMs)
                 .toJson();
     }
 

@@ -1,6 +1,7 @@
 package org.gavel.node.web.view;
 
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.gavel.protocol.auction.HistoryLine;
@@ -50,7 +51,7 @@ final class CachedHistory {
     /** Returns what was read last, as a provisional page. */
     HistoryPage lastKnown() {
         return known == null
-                ? new HistoryPage(query, List.of(), false, 0, 0, 0, 0, HistoryPage.Status.PROVISIONAL)
+                ? new HistoryPage(query, List.of(), false, 0, 0, 0, 0, HistoryPage.Status.PROVISIONAL, OptionalLong.empty())
                 : kept(known, HistoryPage.Status.PROVISIONAL);
     }
 
@@ -77,6 +78,6 @@ final class CachedHistory {
                 page.revision(),
                 page.dropped(),
                 page.unrecorded(),
-                status);
+                status, page.restedSinceMs());
     }
 }

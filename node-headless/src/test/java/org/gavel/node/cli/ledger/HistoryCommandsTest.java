@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.zip.ZipFile;
 import org.dhatim.fastexcel.reader.CellType;
@@ -193,7 +194,7 @@ class HistoryCommandsTest {
                 .on(
                         HouseCall.ReadHistory.class,
                         call -> CompletableFuture.completedFuture(
-                                new HistoryPage(call.query(), List.of(), false, 0, 0, 0, unrecorded, status)));
+                                new HistoryPage(call.query(), List.of(), false, 0, 0, 0, unrecorded, status, OptionalLong.empty())));
     }
 
     @Test

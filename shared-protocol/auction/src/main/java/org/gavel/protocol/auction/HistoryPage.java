@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.codec.Varints;
 import org.gavel.protocol.identity.Uid;
@@ -20,6 +21,8 @@ import org.gavel.protocol.wire.Worded;
  * @param revision changes whenever lines that were read before are no longer right
  * @param dropped how many lines are gone because of the limits
  * @param unrecorded how many bids the history has never had, for example because an earlier version took them
+ * @param restedSinceMs if the auction runs again after its clock has stood for hours, the time of its last command
+ *     before that, in ms since 1970
  */
 public record HistoryPage(
         HistoryQuery query,
@@ -29,7 +32,8 @@ public record HistoryPage(
         long revision,
         long dropped,
         long unrecorded,
-        Status status) {
+        Status status,
+        OptionalLong restedSinceMs) {
 
     /** Where the page comes from. */
     public enum Status implements Worded {
@@ -62,12 +66,17 @@ public record HistoryPage(
                 later.revision,
                 later.dropped,
                 later.unrecorded,
-                later.status);
+                later.status, later.restedSinceMs);
     }
 
     /** Returns this page with other lines. */
     public HistoryPage withLines(List<HistoryLine> others) {
-        return new HistoryPage(query, others, hasEarlier, seq, revision, dropped, unrecorded, status);
+        return new HistoryPage(query, others, hasEarlier, seq, revision, dropped, unrecorded, status, restedSinceMs);
+    }
+
+    /** Returns this page with the time since which its auction has rested. */
+    public HistoryPage withRest(OptionalLong sinceMs) {
+        return new HistoryPage(query, lines, hasEarlier, seq, revision, dropped, unrecorded, status, sinceMs);
     }
 
     /** Returns each bidder's best standing bid on the one lot of this page, the winning one first. */
@@ -103,7 +112,9 @@ public record HistoryPage(
                 "unrecorded",
                 unrecorded,
                 "status",
-                status.word());
+                status.word(),
+                "restedSinceMs",
+                restedSinceMs.isPresent() ? restedSinceMs.getAsLong() : null);
     }
 
     public static HistoryPage fromJson(HistoryQuery query, JsonFields json) throws MalformedException {
@@ -120,6 +131,6 @@ public record HistoryPage(
                 json.hex("revision"),
                 json.number("dropped"),
                 json.number("unrecorded"),
-                json.word("status", Status.class));
+                json.word("status", Status.class), json.has("restedSinceMs") ? OptionalLong.of(json.number("restedSinceMs")) : OptionalLong.empty());
     }
 }

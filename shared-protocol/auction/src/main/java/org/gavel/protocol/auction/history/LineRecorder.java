@@ -35,6 +35,9 @@ import org.gavel.protocol.wire.MalformedException;
  */
 public final class LineRecorder {
 
+    /** No break in a class or a sale is this long, and no two clocks in one room differ by it. */
+    private static final long REST_MS_MIN = TimeUnit.HOURS.toMillis(6);
+
     private final Bidders bidders;
 
     /** This is null in a client's replica. */
@@ -46,6 +49,8 @@ public final class LineRecorder {
     private Uid sender = Uid.NOBODY;
     private String senderName = "";
     private boolean isRelayed;
+    /** This is only shown to users, so no snapshot has it. */
+    private OptionalLong restedSinceMs = OptionalLong.empty();
 
     public LineRecorder(Bidders bidders, BidHistory history) {
         this.bidders = bidders;
@@ -65,15 +70,22 @@ public final class LineRecorder {
         isRecording = history != null && !isOver;
         if (isRecording) {
             seq = Math.max(index, history.seq() + 1);
-            timeMs = auctionTimeMs;
             sender = client;
             senderName = "";
             isRelayed = RelayedBid.isRelayed(bytes, start);
             long wallClockMs = ClockStamp.read(bytes, start);
             if (wallClockMs != 0) {
-                history.setClock(timeMs, wallClockMs);
+                restedSinceMs = restedSinceMs(auctionTimeMs, wallClockMs);
+                history.setClock(auctionTimeMs, wallClockMs);
             }
+            timeMs = auctionTimeMs;
         }
+    }
+
+    /** Returns the time of the last command before the auction's clock stood for hours, given both clocks now. */
+    public OptionalLong restedSinceMs(long auctionTimeMs, long wallClockMs) {
+        boolean hasJustRested = wallClockMs - history.wallClockAt(auctionTimeMs).orElse(wallClockMs) >= REST_MS_MIN;
+        return hasJustRested ? nowMs() : restedSinceMs;
     }
 
     /** Takes over the history that a {@code go-on} carries, if it has one. */

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.gavel.protocol.auction.AuctionCommand;
@@ -423,6 +424,11 @@ public final class AuctionState implements RelayedBids.Auction {
     /** Returns the history, which callers must not change, or null in a client's replica. */
     public BidHistory history() {
         return recorder.history();
+    }
+
+    /** See {@link LineRecorder#restedSinceMs}. */
+    public OptionalLong restedSinceMs(long auctionTimeMs, long wallClockMs) {
+        return recorder.restedSinceMs(auctionTimeMs, wallClockMs);
     }
 
     /** Returns what the last entry has worked out from the history. */
