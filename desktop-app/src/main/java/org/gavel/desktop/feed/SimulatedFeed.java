@@ -49,6 +49,7 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     /** A step holds this lock, so that no frame shows half of it. */
     private final Object frameLock = new Object();
     private volatile boolean closed;
+    private volatile Exercise exercise;
     private volatile Dials dials = new Dials(false, 1, 0);
     private volatile StepFilter filter = StepFilter.DEFAULT;
     private volatile SimulatedRun.User user;
@@ -266,6 +267,16 @@ public final class SimulatedFeed implements ClusterFeed, SimulationControls {
     }
 
     // ---------------------------------------------------------------- dials
+
+    /** Makes this simulation the place where a student solves the exercise. */
+    public void pose(Exercise task) {
+        exercise = task;
+    }
+
+    @Override
+    public Optional<Exercise> exercise() {
+        return Optional.ofNullable(exercise);
+    }
 
     @Override
     public Dials dials() {

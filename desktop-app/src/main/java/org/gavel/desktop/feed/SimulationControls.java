@@ -38,4 +38,7 @@ public interface SimulationControls {
 
     /** @param perMinute of simulated time a node is killed at random, and started again ten seconds later; 0 for never */
     void crashes(double perMinute);
+
+    /** Returns the task for which a lesson has set this simulation up. */
+    Optional<Exercise> exercise();
 }

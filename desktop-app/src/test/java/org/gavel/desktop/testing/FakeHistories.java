@@ -76,7 +76,8 @@ public final class FakeHistories implements AuctionHistories {
                 0,
                 0,
                 unrecorded,
-                HistoryPage.Status.RUNNING, restedSinceMs));
+                HistoryPage.Status.RUNNING,
+                restedSinceMs));
     }
 
     @Override

@@ -31,7 +31,10 @@ class RestedAuctionTest {
     }
 
     private static HistoryPage history(World world, String auctionId) {
-        return answer(world, new HouseCall.ReadHistory(HistoryQuery.of(auctionId, "")).sendWith(world.newClient("Ben").client()));
+        return answer(
+                world,
+                new HouseCall.ReadHistory(HistoryQuery.of(auctionId, ""))
+                        .sendWith(world.newClient("Ben").client()));
     }
 
     @ParameterizedTest
@@ -46,11 +49,13 @@ class RestedAuctionTest {
         assertThat(history(world, id).restedSinceMs()).isEmpty();
 
         rest(world, hours * HOUR_MS);
-        assertThat(world.runUntil(() -> world.isSettled() && world.active(id) != null, 60_000)).isTrue();
+        assertThat(world.runUntil(() -> world.isSettled() && world.active(id) != null, 60_000))
+                .isTrue();
         world.run(10_000);
 
         HistoryPage untouched = history(world, id);
-        assertThat(answer(world, world.newClient("Ada").bid(id, 50_00)).accepted()).isTrue();
+        assertThat(answer(world, world.newClient("Ada").bid(id, 50_00)).accepted())
+                .isTrue();
         assertThat(history(world, id).restedSinceMs()).isEqualTo(untouched.restedSinceMs());
         assertThat(untouched.status()).isEqualTo(HistoryPage.Status.RUNNING);
         if (hours == 1) {

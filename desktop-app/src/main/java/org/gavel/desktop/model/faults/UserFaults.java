@@ -54,7 +54,9 @@ public final class UserFaults {
 
     /** Returns the faults of which no episode says who caused it, oldest first. */
     public List<Fault> notToldBy(List<NodeEpisode> episodes) {
-        return faults.stream().filter(fault -> episodes.stream().noneMatch(fault::hasCaused)).toList();
+        return faults.stream()
+                .filter(fault -> episodes.stream().noneMatch(fault::hasCaused))
+                .toList();
     }
 
     public void clear() {

@@ -24,11 +24,23 @@ record AttemptLog(Path file) {
 
     private static final Gson GSON = new Gson();
 
-    /** One run of a lesson. */
-    record Attempt(int format, String lesson, String date, List<Prediction> predictions) {
+    /** What has become of an exercise. The names are stored. */
+    enum Outcome {
+        SOLVED,
+        SOLUTION_SHOWN
+    }
+
+    /**
+     * One run of a lesson, or one outcome of an exercise.
+     *
+     * @param task the exercise's task, or null
+     * @param outcome is null unless this is about an exercise
+     */
+    record Attempt(int format, String lesson, String date, List<Prediction> predictions, String task, Outcome outcome) {
         private boolean isValid() {
             return format == FORMAT
                     && Stream.of(lesson, date, predictions).allMatch(Objects::nonNull)
+                    && (task == null) == (outcome == null)
                     && predictions.stream()
                             .allMatch(each -> each != null
                                     && Stream.of(each.page(), each.question(), each.predicted(), each.outcome())

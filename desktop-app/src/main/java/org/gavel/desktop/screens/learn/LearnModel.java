@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.ClusterFeed;
+import org.gavel.desktop.feed.Exercise;
 import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.screens.learn.lesson.Choice;
@@ -46,8 +47,8 @@ final class LearnModel implements AutoCloseable {
         run = new LessonRun(chosen, chosen.seed().isPresent() ? chosen.seed().getAsInt() : clock.elapsedNs(), clock);
     }
 
-    Supplier<ClusterFeed> copyFor(Uid bidder, String name) {
-        return run.copyFor(bidder, name);
+    Supplier<ClusterFeed> copyFor(Uid bidder, String name, Optional<Exercise> exercise) {
+        return run.copyFor(bidder, name, exercise);
     }
 
     boolean isOpen() {
@@ -156,6 +157,9 @@ final class LearnModel implements AutoCloseable {
         if (back > 0) {
             back--;
         } else if (canAdvance()) {
+            if (lesson.goal().isPresent() && isSolutionNext()) {
+                results.add(lesson, clock.today(), AttemptLog.Outcome.SOLUTION_SHOWN);
+            }
             playback.resume();
             run.next();
         }

@@ -2,9 +2,9 @@ package org.gavel.desktop.screens.learn;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javafx.scene.Node;
 import javafx.scene.Parent;
@@ -16,6 +16,7 @@ import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.ClusterFeed;
+import org.gavel.desktop.feed.Exercise;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.model.replay.ReplayFeed;
@@ -163,13 +164,32 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
 
     @Override
     public void explore() {
-        Supplier<ClusterFeed> copy =
-                model.copyFor(desk.settings().bidder(), desk.settings().name());
+        Supplier<ClusterFeed> copy = model.copyFor(
+                desk.settings().bidder(),
+                desk.settings().name(),
+                model.lesson().goal().map(goal -> exercise()));
         desk.feeds().show(() -> {
             // The user may decline to leave the present cluster, and then stays in the lesson.
             desk.ui().execute(() -> desk.open(ScreenId.CLUSTER));
             return copy.get();
         });
+    }
+
+    /** The student may have moved on to another lesson by the time this one is solved. */
+    private Exercise exercise() {
+        Lesson lesson = model.lesson();
+        int index = lessonIndex;
+        Exercise exercise = new Exercise(lesson.task(), new CompletableFuture<>());
+        exercise.solved()
+                .thenRunAsync(
+                        () -> {
+                            model.results().add(lesson, desk.clock().today(), AttemptLog.Outcome.SOLVED);
+                            list.offerResults(true);
+                            markDone(index);
+                            desk.notify(Notice.of("Solved: " + lesson.title(), "Learn has added it to your results."));
+                        },
+                        desk.ui());
+        return exercise;
     }
 
     @Override
@@ -208,16 +228,17 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
         list.showError(sentence);
     }
 
+    /** An exercise is done when it is solved, and not when its last page has been read. */
     private void saveProgress() {
-        String learnt = desk.preferences().get().learnt();
-        if (lessonIndex < names.size()
-                && model.isOver()
-                && !List.of(learnt.split(" ")).contains(names.get(lessonIndex))) {
-            List<String> done = new ArrayList<>(List.of(learnt, names.get(lessonIndex)));
-            desk.preferences()
-                    .set(desk.preferences()
-                            .get()
-                            .withLearnt(String.join(" ", done).strip()));
+        if (model.isOver() && model.lesson().goal().isEmpty()) {
+            markDone(lessonIndex);
+        }
+    }
+
+    private void markDone(int index) {
+        Preferences preferences = desk.preferences().get();
+        if (index < names.size() && !List.of(preferences.learnt().split(" ")).contains(names.get(index))) {
+            desk.preferences().set(preferences.withLearnt((preferences.learnt() + " " + names.get(index)).strip()));
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.ClusterFeed;
+import org.gavel.desktop.feed.Exercise;
 import org.gavel.desktop.feed.FeedFrame;
 import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.feed.NodeReport;
@@ -171,14 +172,20 @@ final class LessonRun implements AutoCloseable {
                 frame.trouble());
     }
 
-    /** Returns what opens a paused copy of the present cluster, in which this user bids. The lesson keeps its own. */
-    Supplier<ClusterFeed> copyFor(Uid bidder, String name) {
+    /**
+     * Returns what opens a paused copy of the present cluster, in which this user bids. The lesson keeps its own.
+     *
+     * @param exercise is solved in the copy
+     */
+    Supplier<ClusterFeed> copyFor(Uid bidder, String name, Optional<Exercise> exercise) {
         CompletableFuture<Consumer<World>> repetition =
                 new CompletableFuture<Consumer<World>>().orTimeout(COPY_TIMEOUT_S, TimeUnit.SECONDS);
-        onSimulationThread(() -> repetition.complete(player.repetition()));
+        onSimulationThread(() -> repetition.complete(
+                player.repetition(() -> exercise.ifPresent(task -> task.solved().complete(null)))));
         return () -> {
             SimulatedFeed copy = SimulatedFeed.openPaused(clock, seed, repetition.join(), WATCHER_UID, WATCHER);
             copy.introduce(bidder, name);
+            exercise.ifPresent(copy::pose);
             return copy;
         };
     }

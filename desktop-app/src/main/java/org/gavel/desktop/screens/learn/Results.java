@@ -6,11 +6,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javafx.stage.FileChooser;
 import org.gavel.desktop.screens.learn.AttemptLog.Attempt;
+import org.gavel.desktop.screens.learn.AttemptLog.Outcome;
+import org.gavel.desktop.screens.learn.lesson.Lesson;
 import org.gavel.desktop.screens.learn.lesson.Prediction;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
@@ -20,7 +26,7 @@ import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.Markup;
 import org.gavel.protocol.text.Plurals;
 
-/** Stores a student's predictions, and saves them as one page to hand in. */
+/** Stores a student's predictions and exercises, and saves them as one page to hand in. */
 final class Results {
     /** An attempt takes minutes, so no class comes near this. Beyond it, the page omits the oldest. */
     private static final int ATTEMPTS_MAX = 1_000;
@@ -55,8 +61,18 @@ final class Results {
 
     /** Adds one run of a lesson, unless nothing was predicted in it. */
     void add(String lesson, LocalDate date, List<Prediction> predictions) {
-        Attempt attempt = new Attempt(AttemptLog.FORMAT, lesson, date.toString(), predictions);
-        if (!predictions.isEmpty() && !store(attempt)) {
+        if (!predictions.isEmpty()) {
+            add(new Attempt(AttemptLog.FORMAT, lesson, date.toString(), predictions, null, null));
+        }
+    }
+
+    /** Adds what has become of an exercise. */
+    void add(Lesson exercise, LocalDate date, Outcome outcome) {
+        add(new Attempt(AttemptLog.FORMAT, exercise.title(), date.toString(), List.of(), exercise.task(), outcome));
+    }
+
+    private void add(Attempt attempt) {
+        if (!store(attempt)) {
             unstored.add(attempt);
         }
     }
@@ -133,18 +149,52 @@ final class Results {
                 .append("</bdi><br>Date: " + date + "<br>Correct predictions: ")
                 .append(all.stream().filter(Prediction::right).count() + " of " + all.size() + "</p>\n")
                 .append("<table>\n<thead><tr><th>Question<th>Prediction<th>Outcome<th>Result</thead>\n");
-        for (int i = 0; i < attempts.size(); i++) {
-            String lesson = attempts.get(i).lesson();
-            long number = attempts.subList(0, i + 1).stream()
+        List<Attempt> runs =
+                attempts.stream().filter(attempt -> attempt.outcome() == null).toList();
+        for (int i = 0; i < runs.size(); i++) {
+            String lesson = runs.get(i).lesson();
+            long number = runs.subList(0, i + 1).stream()
                     .filter(attempt -> attempt.lesson().equals(lesson))
                     .count();
             page.append("<tbody><tr><th colspan=\"4\"><bdi>" + Markup.escaped(lesson) + "</bdi>")
                     .append(number == 1 ? "" : " (attempt " + number + ")")
-                    .append(", " + Markup.escaped(attempts.get(i).date()) + "\n");
-            attempts.get(i).predictions().forEach(prediction -> page.append(row(prediction)));
+                    .append(", " + Markup.escaped(runs.get(i).date()) + "\n");
+            runs.get(i).predictions().forEach(prediction -> page.append(row(prediction)));
             page.append("</tbody>\n");
         }
-        return page.append("</table>\n</html>\n").toString();
+        return page.append("</table>\n")
+                .append(exercises(attempts))
+                .append("</html>\n")
+                .toString();
+    }
+
+    /** Lists each exercise once, as it was first solved. */
+    private static String exercises(List<Attempt> attempts) {
+        Map<String, List<Attempt>> byLesson = attempts.stream()
+                .filter(attempt -> attempt.outcome() != null)
+                .collect(Collectors.groupingBy(Attempt::lesson, LinkedHashMap::new, Collectors.toList()));
+        return byLesson.isEmpty()
+                ? ""
+                : byLesson.values().stream()
+                        .map(Results::exerciseRow)
+                        .collect(Collectors.joining(
+                                "",
+                                "<h2>Exercises</h2>\n<table>\n<tr><th>Exercise<th>Task<th>Date<th>Result\n",
+                                "</table>\n"));
+    }
+
+    private static String exerciseRow(List<Attempt> ofOne) {
+        Attempt first = ofOne.get(0);
+        Attempt decisive = ofOne.stream()
+                .filter(attempt -> attempt.outcome() == Outcome.SOLVED)
+                .findFirst()
+                .orElse(first);
+        String result = decisive.outcome() != Outcome.SOLVED
+                ? "Not solved; the solution was shown"
+                : first.outcome() == Outcome.SOLVED ? "Solved" : "Solved after the solution was shown";
+        return Stream.of(decisive.lesson(), decisive.task(), decisive.date(), result)
+                .map(Markup::escaped)
+                .collect(Collectors.joining("<td>", "<tr><td>", "\n"));
     }
 
     private static String row(Prediction prediction) {

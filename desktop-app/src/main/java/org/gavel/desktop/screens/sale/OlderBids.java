@@ -47,7 +47,8 @@ public record OlderBids(List<HistoryLine> bids) {
 
     /** Stands in for a history that cannot be read. */
     public HistoryPage alone(HistoryQuery query) {
-        return addTo(new HistoryPage(query, List.of(), false, 0, 0, 0, 0, HistoryPage.Status.OVER, OptionalLong.empty()));
+        return addTo(
+                new HistoryPage(query, List.of(), false, 0, 0, 0, 0, HistoryPage.Status.OVER, OptionalLong.empty()));
     }
 
     /** Inserts the bids that a page lacks, once it reaches back to the beginning. */
@@ -70,7 +71,15 @@ public record OlderBids(List<HistoryLine> bids) {
         long unrecorded =
                 Math.max(0, page.unrecorded() - (lines.size() - page.lines().size()));
         return new HistoryPage(
-                page.query(), lines, false, page.seq(), page.revision(), page.dropped(), unrecorded, page.status(), page.restedSinceMs());
+                page.query(),
+                lines,
+                false,
+                page.seq(),
+                page.revision(),
+                page.dropped(),
+                unrecorded,
+                page.status(),
+                page.restedSinceMs());
     }
 
     private static boolean isSame(HistoryLine line, HistoryLine bid) {

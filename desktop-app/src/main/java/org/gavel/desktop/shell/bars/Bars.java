@@ -9,6 +9,7 @@ import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import org.gavel.desktop.feed.SimulationControls;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.banner.Banner;
 import org.gavel.desktop.model.event.EventStatus;
@@ -25,6 +26,7 @@ public final class Bars extends VBox {
     private final TopBar top;
     private final ReplayBar replay;
     private final SimulationBar simulation;
+    private final TaskBar task;
     private final BannerBar banners;
     private final RestedLab rested;
     private final VBox controls;
@@ -46,9 +48,10 @@ public final class Bars extends VBox {
         rested = new RestedLab(desk);
         banners = new BannerBar(desk, rested);
         simulation = new SimulationBar();
+        task = new TaskBar(desk);
         controls = new VBox(top.root(), simulation, replay);
         controls.getStyleClass().add("dials");
-        getChildren().add(controls);
+        getChildren().addAll(controls, task);
     }
 
     /** Adds the header that replaces the technical one in an event's workspace. */
@@ -105,14 +108,19 @@ public final class Bars extends VBox {
             top.show(front, view);
             // The Cluster screen has a slot for news. In full screen, only the banner can restore the power.
             boolean hasSlot = front == ScreenId.CLUSTER && !view.nodes().isEmpty();
-            banners.show(Stream.concat(Stream.concat(view.banners().stream(), labDoubt(front, view).stream())
-                    .filter(banner ->
-                            !hasSlot || banner.kind() == Banner.Kind.POWER_OFF && !Visibility.isVisible(controls)), rested.banner().stream())
+            banners.show(Stream.concat(
+                            Stream.concat(view.banners().stream(), labDoubt(front, view).stream())
+                                    .filter(banner -> !hasSlot
+                                            || banner.kind() == Banner.Kind.POWER_OFF
+                                                    && !Visibility.isVisible(controls)),
+                            rested.banner().stream())
                     .filter(banner -> front != ScreenId.LEARN)
                     .toList());
         }
         simulation.show(desk.feed());
         replay.show(desk.feed());
+        task.show(
+                desk.feed().simulation().flatMap(SimulationControls::exercise).filter(any -> front != ScreenId.LEARN));
         // A lesson runs a cluster of its own, which these bars neither describe nor control.
         Visibility.show(front != ScreenId.LEARN && !simulationHidden, simulation);
         if (front == ScreenId.LEARN) {

@@ -23,7 +23,9 @@ import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.text.PlainText;
 
-/** Notices that a lab has resumed the auctions of an earlier class, which keep its nodes busy, and offers to end them. */
+/**
+ * Notices that a lab has resumed the auctions of an earlier class, which keep its nodes busy, and offers to end them.
+ */
 final class RestedLab {
     static final String END_ID = "end-rested-auctions";
     static final String QUESTION = "end-rested-question";
@@ -70,10 +72,13 @@ final class RestedLab {
             Inquiry last = inquiries.get(auction.group());
             if (last == null || last.isDueAgain(view.nowMs())) {
                 HistoryQuery newest = HistoryQuery.of(auction.auctionId(), "").limitedTo(1);
-                inquiries.put(auction.group(), new Inquiry(view.nowMs(), desk.house().histories().page(newest)));
+                inquiries.put(
+                        auction.group(),
+                        new Inquiry(view.nowMs(), desk.house().histories().page(newest)));
             }
         }
-        resumed = running.stream().filter(auction -> sinceMs(auction).isPresent()).toList();
+        resumed =
+                running.stream().filter(auction -> sinceMs(auction).isPresent()).toList();
         return resumed.stream()
                 .map(auction -> sinceMs(auction).getAsLong())
                 .max(Long::compare)
@@ -85,7 +90,10 @@ final class RestedLab {
         boolean isLab = view.nodes().stream()
                 .map(node -> node.status().details())
                 .allMatch(details -> details != null && details.allowFaults());
-        if (feed.mode() != FeedMode.LIVE || !isLab || view.isStale() || view.market().status() == null) {
+        if (feed.mode() != FeedMode.LIVE
+                || !isLab
+                || view.isStale()
+                || view.market().status() == null) {
             return List.of();
         }
         return view.market().status().auctions().stream()
@@ -94,12 +102,17 @@ final class RestedLab {
     }
 
     private OptionalLong sinceMs(AuctionInfo auction) {
-        return inquiries.get(auction.group()).ofAuctioneer().map(HistoryPage::restedSinceMs).orElse(OptionalLong.empty());
+        return inquiries
+                .get(auction.group())
+                .ofAuctioneer()
+                .map(HistoryPage::restedSinceMs)
+                .orElse(OptionalLong.empty());
     }
 
     private String sentence(long sinceMs) {
         return "This lab has rested since "
-                + SINCE.format(Instant.ofEpochMilli(sinceMs).atZone(desk.clock().now().getZone())) + ". "
+                + SINCE.format(
+                        Instant.ofEpochMilli(sinceMs).atZone(desk.clock().now().getZone())) + ". "
                 + (resumed.size() == 1
                         ? "An auction from then is running again, and keeps its nodes busy."
                         : resumed.size() + " auctions from then are running again, and keep their nodes busy.");

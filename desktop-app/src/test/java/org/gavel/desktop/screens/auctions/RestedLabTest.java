@@ -23,11 +23,13 @@ class RestedLabTest extends AuctionsWindow {
 
     private void rest() {
         ZoneId zone = VirtualTime.clock().now().getZone();
-        house.histories.restedSinceMs = OptionalLong.of(LocalDateTime.of(2026, 3, 3, 14, 5).atZone(zone).toInstant().toEpochMilli());
+        house.histories.restedSinceMs = OptionalLong.of(
+                LocalDateTime.of(2026, 3, 3, 14, 5).atZone(zone).toInstant().toEpochMilli());
     }
 
     private void awaitBanner() {
-        String sentence = "This lab has rested since Tuesday, 3 March, 14:05. An auction from then is running again, and keeps its nodes busy.";
+        String sentence =
+                "This lab has rested since Tuesday, 3 March, 14:05. An auction from then is running again, and keeps its nodes busy.";
         TestWindow.await("the banner", () -> robot.lookup(sentence).tryQuery().isPresent());
     }
 
@@ -59,7 +61,8 @@ class RestedLabTest extends AuctionsWindow {
     @Test
     void shouldSayNothingAboutAnAuctionThatHasNotRested() {
         openLab(false);
-        TestWindow.await("the app has asked", () -> house.histories.queries.stream().anyMatch(query -> query.limit() == 1));
+        TestWindow.await(
+                "the app has asked", () -> house.histories.queries.stream().anyMatch(query -> query.limit() == 1));
         TestWindow.pass(1_000);
         assertThat(isThere(Ids.BANNERS)).isFalse();
     }

@@ -35,7 +35,9 @@ class MachinesTest {
     void shouldListNoMachinesIfEachHasOneNode() {
         SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 7, 4, new Uid(7), "mika");
         try (TestWindow window = TestWindow.open(feed, TestWindow.preferences(), 1_366, 768)) {
-            TestWindow.await("four machines", () -> MachineView.several(window.window().view().get()).size() == 4);
+            TestWindow.await(
+                    "four machines",
+                    () -> MachineView.several(window.window().view().get()).size() == 4);
             TestWindow.pass(1_000);
             assertThat(window.find(ClusterIds.MACHINES, Node.class).isVisible()).isFalse();
         }

@@ -14,6 +14,7 @@ import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.node.verification.simulation.LoggedBid;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ class ExerciseSolutionsTest {
     private static final long BID_CENTS = 5_500;
     private static final int STEPS_MAX = 80;
 
+    private PlayedLesson lesson;
     private World world;
     private Stepper stepper;
     private SimulatedNode auctioneer;
@@ -35,9 +37,8 @@ class ExerciseSolutionsTest {
     private void open(String name, long seed) {
         world = new WatchedWorld(seed).world();
         stepper = new Stepper(world);
-        new PlayedLesson(LessonLibrary.builtIn(name), seed)
-                .repetitionOfFirstPage()
-                .accept(world);
+        lesson = new PlayedLesson(LessonLibrary.builtIn(name), seed);
+        lesson.repetitionOfFirstPage().accept(world);
         auctioneer = world.active(AUCTION);
         followers = world.followers(AUCTION).stream()
                 .sorted(Comparator.comparing(SimulatedNode::uid))
@@ -87,11 +88,13 @@ class ExerciseSolutionsTest {
     void shouldSaveAnUnansweredBid(long seed) {
         open("14-unanswered-bid.md", seed);
         storeBidOnLowestAndKill(2);
+        assertThat(lesson.isSolved()).isFalse();
 
         stepUntil(() -> world.active(AUCTION) == followers.get(2));
 
         assertThat(hasBid(followers.get(2))).isTrue();
         assertThat(world.clients()).anyMatch(client -> client.name().equals("Ada") && client.unanswered() == 1);
+        assertThat(lesson.isSolved()).isTrue();
     }
 
     @ParameterizedTest
@@ -103,9 +106,11 @@ class ExerciseSolutionsTest {
         long prepare = await(Message.Prepare.class, holder);
         stepper.apply(DatagramAction.HOLD, prepare);
         await(Message.Append.class, followers.get(1));
+        assertThat(lesson.isSolved()).isFalse();
         stepper.apply(DatagramAction.RELEASE, prepare);
 
         stepUntil(() -> !hasBid(holder));
+        assertThat(lesson.isSolved()).isTrue();
         stepUntil(() -> hasBid(holder));
     }
 
@@ -120,14 +125,35 @@ class ExerciseSolutionsTest {
 
         stepUntil(() -> !winningTokens().isEmpty());
         assertThat(world.nowMs() - lostMs).isEqualTo(50);
+        assertThat(lesson.isSolved()).isFalse();
         stepUntil(() -> world.active(AUCTION) == followers.get(2));
+        assertThat(lesson.isSolved()).isTrue();
+    }
+
+    /** The bid survives each of these runs, and the highest ID wins, but none is what the exercise asks for. */
+    @ParameterizedTest
+    @ValueSource(strings = {"14-unanswered-bid.md", "15-overwritten-bid.md", "16-lost-token.md"})
+    void shouldNotCountAPlainFailoverAsASolution(String name) {
+        for (long afterMs : List.of(0L, 3L, 5L, 8L, 2_000L)) {
+            open(name, 1);
+            world.run(afterMs);
+            auctioneer.kill();
+            world.run(10_000);
+            assertThat(world.active(AUCTION)).isEqualTo(followers.get(2));
+            assertThat(lesson.isSolved()).as("killed after %d ms", afterMs).isFalse();
+        }
     }
 
     private List<DatagramView> winningTokens() {
+        return tokens(stepper, followers.get(2).uid());
+    }
+
+    /** Returns the datagrams in flight that carry a token with this ID. */
+    static List<DatagramView> tokens(Stepper stepper, Uid candidate) {
         return stepper.datagrams().stream()
                 .filter(datagram -> datagram.messages().stream()
                         .anyMatch(each -> each.message() instanceof Message.Token token
-                                && token.candidate().equals(followers.get(2).uid())))
+                                && token.candidate().equals(candidate)))
                 .toList();
     }
 }

@@ -17,13 +17,19 @@ import javafx.scene.control.TextField;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.text.Text;
+import org.gavel.desktop.export.PngFile;
 import org.gavel.desktop.feed.SimulatedFeed;
+import org.gavel.desktop.feed.steps.DatagramAction;
+import org.gavel.desktop.feed.steps.Stepper;
+import org.gavel.desktop.screens.learn.lesson.LessonLibrary;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
+import org.gavel.node.verification.simulation.SimulatedNode;
+import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,6 +102,49 @@ class LearnScreenTest {
             TestWindow.await(
                     "the bar is back", () -> Visibility.isVisible(window.find(Ids.SIMULATION_PAUSE, Button.class)));
         }
+    }
+
+    @Test
+    void shouldKeepAnExercisesTaskInSightAndCountItAsDoneOnlyOnceItIsSolved() throws IOException {
+        try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3), TestWindow.preferences(), 1_366, 768)) {
+            Scene scene = window.window().scene();
+            TestWindow.run(() -> window.window().open(ScreenId.LEARN));
+            press(window, Ids.Learn.lesson(16));
+            press(window, Ids.Learn.NEXT);
+            TestWindow.await("the solution", () -> page(window).contains("textbook LCR"));
+            TestWindow.pass(1_000);
+            assertThat(window.window().preferences().get().learnt()).isEmpty();
+
+            press(window, "lesson-explore");
+            TestWindow.await("the task", () -> texts(scene, "#exercise-bar .label")
+                    .contains(LessonLibrary.builtIn("16-lost-token.md").task()));
+            assertThat(TestWindow.call(() -> texts(scene, "#exercise-solved"))).isEmpty();
+            SimulatedFeed copy = (SimulatedFeed) window.window().feed();
+            copy.script(LearnScreenTest::loseTheWinningToken);
+
+            TestWindow.await(
+                    "it is noticed", () -> !texts(scene, "#exercise-solved").isEmpty());
+            TestWindow.await(
+                    "it is done",
+                    () -> window.window().preferences().get().learnt().equals("16-lost-token.md"));
+            Path pictures = Files.createDirectories(Path.of("target", "pictures"));
+            PngFile.write(TestWindow.call(() -> scene.snapshot(null)), pictures.resolve("exercise.png"));
+            press(window, "exercise-back");
+            TestWindow.await("the lesson has no bar", () -> texts(scene, "#exercise-bar .label")
+                    .isEmpty());
+        }
+    }
+
+    private static void loseTheWinningToken(World world) {
+        Uid highest = world.followers("lamp-1").stream()
+                .map(SimulatedNode::uid)
+                .max(Uid::compareTo)
+                .orElseThrow();
+        Stepper stepper = new Stepper(world);
+        world.active("lamp-1").kill();
+        world.runUntil(() -> !ExerciseSolutionsTest.tokens(stepper, highest).isEmpty(), 10_000);
+        ExerciseSolutionsTest.tokens(stepper, highest).forEach(token -> stepper.apply(DatagramAction.DROP, token.id()));
+        world.run(1_000);
     }
 
     @Test

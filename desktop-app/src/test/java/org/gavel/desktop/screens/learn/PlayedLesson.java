@@ -49,6 +49,7 @@ final class PlayedLesson implements LessonPlayer.Simulator {
     private Consumer<World> firstPage;
     private WatchedWorld watched;
     private boolean paused;
+    private boolean solved;
 
     PlayedLesson(Lesson lesson, long seed) {
         this.seed = seed;
@@ -73,7 +74,7 @@ final class PlayedLesson implements LessonPlayer.Simulator {
                 watched.world().run(1);
             }
         }
-        firstPage = pages.isEmpty() ? player.repetition() : firstPage;
+        firstPage = pages.isEmpty() ? player.repetition(() -> solved = true) : firstPage;
         watched.run(1, tick -> {});
         Partition partition = Partition.around(player.cutOff());
         pages.add(new Page(player.view(), partition.fromEachSide(watched.view()), partition));
@@ -85,12 +86,16 @@ final class PlayedLesson implements LessonPlayer.Simulator {
     }
 
     Consumer<World> repetition() {
-        return player.repetition();
+        return player.repetition(() -> solved = true);
     }
 
     /** Returns the repetition up to the instant at which the first page stopped the clock. */
     Consumer<World> repetitionOfFirstPage() {
         return firstPage;
+    }
+
+    boolean isSolved() {
+        return solved;
     }
 
     World world() {

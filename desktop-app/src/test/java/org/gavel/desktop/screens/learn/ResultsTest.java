@@ -73,6 +73,37 @@ class ResultsTest {
     }
 
     @Test
+    void shouldListExercisesBesideTheResultsOfAnEarlierVersion(@TempDir Path folder) throws Exception {
+        Files.writeString(
+                folder.resolve(AttemptLog.NAME),
+                """
+                {"format":1,"lesson":"Old","date":"2026-03-01","predictions":[{"page":"","question":"Who?",\
+                "predicted":"amber","outcome":"amber","right":true}]}""");
+        Lesson alone = LessonLibrary.builtIn("14-unanswered-bid.md");
+        Lesson helped = LessonLibrary.builtIn("15-overwritten-bid.md");
+        Results results = startApp(folder);
+        results.add(alone, DAY, AttemptLog.Outcome.SOLVED);
+        results.add(alone, DAY, AttemptLog.Outcome.SOLUTION_SHOWN);
+        results.add(helped, DAY, AttemptLog.Outcome.SOLUTION_SHOWN);
+        results.add(helped, DAY, AttemptLog.Outcome.SOLVED);
+        results.add(LessonLibrary.builtIn("16-lost-token.md"), DAY, AttemptLog.Outcome.SOLUTION_SHOWN);
+
+        FakeDesk app = new FakeDesk(null, Optional.of(folder));
+        startApp(folder).save(app.desk(), "", DAY);
+
+        assertThat(app.awaitNotice().toString()).doesNotContain("lacks");
+        assertThat(Files.readString(folder.resolve("gavel-results-2026-03-02.html")))
+                .containsSubsequence(
+                        "Correct predictions: 1 of 1",
+                        alone.title(),
+                        "<td>Solved\n",
+                        helped.title(),
+                        "<td>Solved after the solution was shown\n",
+                        "Lose the winning token",
+                        "<td>Not solved; the solution was shown\n");
+    }
+
+    @Test
     void shouldSayHowManyOldAttemptsThePageOmits(@TempDir Path folder) throws Exception {
         Path log = folder.resolve(AttemptLog.NAME);
         startApp(folder).add("First", DAY, ONE);

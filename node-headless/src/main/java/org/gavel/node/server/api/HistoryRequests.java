@@ -150,8 +150,8 @@ final class HistoryRequests {
                                 ? HistoryPage.Status.OVER
                                 : HistoryPage.Status.UNCONFIRMED,
                         lineage(current.ring().foundation(), current.ring().group()),
- OptionalLong.empty(),
- paddle -> history.previewRemoval(List.of(), paddle),
+                        OptionalLong.empty(),
+                        paddle -> history.previewRemoval(List.of(), paddle),
                         (lot, paddle) -> new RemovalPreview(List.of(), List.of())));
     }
 
@@ -186,8 +186,11 @@ final class HistoryRequests {
                         isStaff,
                         status,
                         lineage(auction.number(), auction.group()),
- status == HistoryPage.Status.RUNNING ? state.restedSinceMs(auction.clock().nowMs(), context.host().wallClockMs()) : OptionalLong.empty(),
- state::previewRemoval,
+                        status == HistoryPage.Status.RUNNING
+                                ? state.restedSinceMs(
+                                        auction.clock().nowMs(), context.host().wallClockMs())
+                                : OptionalLong.empty(),
+                        state::previewRemoval,
                         state::previewUndo)));
     }
 
@@ -231,7 +234,7 @@ final class HistoryRequests {
         }
         boolean isStaff = isOwnView && found.isStaff;
         return withCorrections(found.history.page(query, reader, isStaff, found.status, found.lineage), found, isStaff)
-.withRest(found.restedSinceMs)
+                .withRest(found.restedSinceMs)
                 .toJson();
     }
 

@@ -51,7 +51,8 @@ final class CachedHistory {
     /** Returns what was read last, as a provisional page. */
     HistoryPage lastKnown() {
         return known == null
-                ? new HistoryPage(query, List.of(), false, 0, 0, 0, 0, HistoryPage.Status.PROVISIONAL, OptionalLong.empty())
+                ? new HistoryPage(
+                        query, List.of(), false, 0, 0, 0, 0, HistoryPage.Status.PROVISIONAL, OptionalLong.empty())
                 : kept(known, HistoryPage.Status.PROVISIONAL);
     }
 
@@ -78,6 +79,7 @@ final class CachedHistory {
                 page.revision(),
                 page.dropped(),
                 page.unrecorded(),
-                status, page.restedSinceMs());
+                status,
+                page.restedSinceMs());
     }
 }

@@ -193,8 +193,8 @@ class HistoryCommandsTest {
         program.opener = options -> new WrappedHouse(cluster.open(options))
                 .on(
                         HouseCall.ReadHistory.class,
-                        call -> CompletableFuture.completedFuture(
-                                new HistoryPage(call.query(), List.of(), false, 0, 0, 0, unrecorded, status, OptionalLong.empty())));
+                        call -> CompletableFuture.completedFuture(new HistoryPage(
+                                call.query(), List.of(), false, 0, 0, 0, unrecorded, status, OptionalLong.empty())));
     }
 
     @Test

@@ -259,7 +259,8 @@ final class FakeModel implements WebModel {
     }
 
     private static HistoryPage page(HistoryQuery query, HistoryLine... lines) {
-        return new HistoryPage(query, List.of(lines), false, 1, 0, 0, 0, HistoryPage.Status.RUNNING, OptionalLong.empty());
+        return new HistoryPage(
+                query, List.of(lines), false, 1, 0, 0, 0, HistoryPage.Status.RUNNING, OptionalLong.empty());
     }
 
     private static HistoryLine line(Uid guest, HistoryLine.Kind kind, HistoryLine.Source source, boolean struck) {

@@ -66,7 +66,8 @@ public record HistoryPage(
                 later.revision,
                 later.dropped,
                 later.unrecorded,
-                later.status, later.restedSinceMs);
+                later.status,
+                later.restedSinceMs);
     }
 
     /** Returns this page with other lines. */
@@ -131,6 +132,7 @@ public record HistoryPage(
                 json.hex("revision"),
                 json.number("dropped"),
                 json.number("unrecorded"),
-                json.word("status", Status.class), json.has("restedSinceMs") ? OptionalLong.of(json.number("restedSinceMs")) : OptionalLong.empty());
+                json.word("status", Status.class),
+                json.has("restedSinceMs") ? OptionalLong.of(json.number("restedSinceMs")) : OptionalLong.empty());
     }
 }

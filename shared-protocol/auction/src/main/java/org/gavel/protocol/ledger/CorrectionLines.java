@@ -89,7 +89,8 @@ public final class CorrectionLines {
                 page.revision() + (changes << REVISION_SHIFT),
                 page.dropped(),
                 page.unrecorded(),
-                page.status(), page.restedSinceMs());
+                page.status(),
+                page.restedSinceMs());
     }
 
     /** A purchase, such as 2/7, is in the history of its lot. The lines of a single auction name no lot. */

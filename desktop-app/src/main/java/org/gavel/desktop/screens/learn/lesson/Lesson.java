@@ -1,6 +1,7 @@
 package org.gavel.desktop.screens.learn.lesson;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import org.gavel.protocol.identity.Uid;
 
@@ -13,13 +14,26 @@ import org.gavel.protocol.identity.Uid;
  * @param nodes the initial number of nodes
  * @param uids the IDs of those nodes; empty if they are random
  * @param seed decides everything that happens by chance; empty if each run is to differ
+ * @param goal what the student must bring about, if this is an exercise
  * @param pages the pages in reading order
  */
 public record Lesson(
-        String title, String idea, int minutes, int nodes, List<Uid> uids, OptionalInt seed, List<Page> pages) {
+        String title,
+        String idea,
+        int minutes,
+        int nodes,
+        List<Uid> uids,
+        OptionalInt seed,
+        Optional<Goal> goal,
+        List<Page> pages) {
     public Lesson {
         uids = List.copyOf(uids);
         pages = List.copyOf(pages);
+    }
+
+    /** Returns the sentence that stays in sight during an exercise. */
+    public String task() {
+        return idea.isEmpty() ? title : idea;
     }
 
     /**

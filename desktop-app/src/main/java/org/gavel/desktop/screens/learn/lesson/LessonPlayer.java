@@ -145,8 +145,12 @@ public final class LessonPlayer {
         inputs.add(new Input(cluster.world().network().position(), action));
     }
 
-    /** Returns work that brings a new simulation with the same seed to the present state, and ends the lesson there. */
-    public Consumer<World> repetition() {
+    /**
+     * Returns work that brings a new simulation with the same seed to the present state, and ends the lesson there.
+     *
+     * @param onSolved runs on that simulation's thread when the lesson's goal is reached there
+     */
+    public Consumer<World> repetition(Runnable onSolved) {
         List<Input> recorded = List.copyOf(inputs);
         RunPosition end = cluster.world().network().position();
         int from = firstPage;
@@ -160,6 +164,7 @@ public final class LessonPlayer {
             world.network().runTo(end);
             copy.state = State.READING;
             copy.diagrams.hide();
+            lesson.goal().ifPresent(goal -> GoalWatch.start(goal, copy.cluster, onSolved));
         };
     }
 

@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -41,6 +42,7 @@ public final class LessonReader {
 
     private static final String RING = "Ring";
     private static final String SEED = "Seed";
+    private static final String GOAL = "Goal";
     /** Blocks of these kinds may continue over several lines. */
     private static final Set<String> MULTILINE = Set.of("", "-", "Idea", "Ask", "Right", "Wrong", TERM);
 
@@ -72,6 +74,7 @@ public final class LessonReader {
     private int nodes = NODES;
     private List<Uid> uids = List.of();
     private OptionalInt seed = OptionalInt.empty();
+    private Optional<Goal> goal = Optional.empty();
     private String pageTitle = "";
     private List<Uid> ring = List.of();
     private List<Part> parts = new ArrayList<>();
@@ -104,7 +107,14 @@ public final class LessonReader {
             throw new LessonFormatException(0, "the lesson is empty; write its text below the title");
         }
         return new Lesson(
-                reader.title, reader.idea, reader.minutes, reader.nodes, reader.uids, reader.seed, reader.pages);
+                reader.title,
+                reader.idea,
+                reader.minutes,
+                reader.nodes,
+                reader.uids,
+                reader.seed,
+                reader.goal,
+                reader.pages);
     }
 
     // ---------------------------------------------------------------- lines
@@ -157,6 +167,7 @@ public final class LessonReader {
         String text = word.group(2) == null ? "" : word.group(2);
         if (word.group(1).equals(TERM)
                 || word.group(1).equals(SEED) && text.matches("-?\\d+")
+                || word.group(1).equals(GOAL) && Goal.named(text).isPresent()
                 || word.group(1).equals(RING) && UIDS.matcher(text).matches()) {
             return new Block(number, word.group(1), text);
         }
@@ -198,6 +209,7 @@ public final class LessonReader {
             case "Minutes" -> minutes = number(block, 1, MINUTES_MAX);
             case "Nodes" -> nodes(block);
             case SEED -> seed = OptionalInt.of(number(block, 1, SEED_MAX));
+            case GOAL -> goal = Goal.named(block.text());
             case RING -> ring = uids(block);
             case TERM -> parts.add(new Lesson.Term(filled(block, block.text())));
             case "Ask" -> currentQuestion = block;

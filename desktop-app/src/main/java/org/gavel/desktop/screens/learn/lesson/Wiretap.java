@@ -32,7 +32,6 @@ final class Wiretap {
 
     private final World world;
     private final Consumer<Datagram> listener;
-    private final MessageCodec codec = new MessageCodec();
     private final List<Predicate<Datagram>> toLose = new ArrayList<>();
 
     Wiretap(World world, Consumer<Datagram> listener) {
@@ -59,11 +58,7 @@ final class Wiretap {
     private Datagram read(Sent sent) {
         try {
             DatagramHeader header = DatagramCodec.header(sent.datagram(), sent.length());
-            List<Message> messages = header.has(DatagramHeader.FRAGMENT)
-                    ? List.of()
-                    : codec.decodeAll(sent.datagram(), sent.length()).stream()
-                            .map(Envelope::message)
-                            .toList();
+            List<Message> messages = messagesIn(sent.datagram(), sent.length());
             String to = world.network().hosts().stream()
                     .filter(host -> host.address().equals(sent.to()))
                     .map(SimulatedHost::name)
@@ -72,6 +67,21 @@ final class Wiretap {
             return new Datagram(sent.from().name(), to, header, messages, false);
         } catch (MalformedException e) {
             throw new IllegalStateException(sent.from() + " sent a malformed datagram", e);
+        }
+    }
+
+    /** Returns the messages of a datagram. A survey and a fragment of a long message have none. */
+    static List<Message> messagesIn(byte[] bytes, int length) {
+        try {
+            return SurveyCodec.isSurvey(bytes, length)
+                            || DatagramCodec.header(bytes, length).has(DatagramHeader.FRAGMENT)
+                    ? List.of()
+                    : new MessageCodec()
+                            .decodeAll(bytes, length).stream()
+                                    .map(Envelope::message)
+                                    .toList();
+        } catch (MalformedException e) {
+            throw new IllegalStateException("the simulation has sent a malformed datagram", e);
         }
     }
 }

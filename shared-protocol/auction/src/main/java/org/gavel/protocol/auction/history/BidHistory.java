@@ -274,7 +274,8 @@ public final class BidHistory {
                 lineage + 2 * revision + (isStaff ? 1 : 0),
                 (isStaff ? all : ofBids).stream().mapToLong(LotLines::dropped).sum(),
                 ofBids.stream().mapToLong(LotLines::unrecorded).sum(),
-                status, OptionalLong.empty());
+                status,
+                OptionalLong.empty());
     }
 
     /**

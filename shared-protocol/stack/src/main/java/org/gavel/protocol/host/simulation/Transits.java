@@ -1,15 +1,18 @@
 package org.gavel.protocol.host.simulation;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** The datagrams in flight, which a user may deliver, drop, hold or duplicate. Listing them does not change the run. */
 public final class Transits {
     private final SimulatedNetwork network;
     private final Map<Long, Arrival> pending = new LinkedHashMap<>();
+    private final List<Consumer<Transit>> dropListeners = new ArrayList<>();
     private long lastId;
 
     private final class Arrival extends VirtualClock.Event {
@@ -55,7 +58,13 @@ public final class Transits {
 
     public void drop(long id) {
         hold(id);
-        pending.remove(id);
+        Transit dropped = pending.remove(id).transit;
+        dropListeners.forEach(listener -> listener.accept(dropped));
+    }
+
+    /** Reports each datagram that {@link #drop} takes out. */
+    public void onDrop(Consumer<Transit> listener) {
+        dropListeners.add(listener);
     }
 
     /** Keeps a datagram in flight until it is released, delivered or dropped. Later ones overtake it. */
