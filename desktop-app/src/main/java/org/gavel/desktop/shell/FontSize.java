@@ -9,12 +9,14 @@ import org.gavel.desktop.model.preferences.Preferences;
 
 /**
  * Computes the window's font size. Above a limit, a larger preference enlarges only the ring, so that the controls
- * around it do not take its space. In presentation mode all text grows, as far as it fits.
+ * around it do not take its space. In presentation mode all text grows, as far as it fits, and that of the ring most.
  */
 final class FontSize {
     private static final int BESIDE_THE_RING_PX = 18;
     /** An audience needs at least this size, if the screen has room for it. */
     private static final int PRESENTING_PX = 21;
+    /** An audience looks at the ring, so its text is this many times as large as the rest. */
+    private static final double RING_FACTOR = 1.5;
     /** Every screen fits into this width and height, in multiples of the font size, without the rail and the bars. */
     private static final double WIDTH_EM = 48;
 
@@ -22,6 +24,7 @@ final class FontSize {
     private static final int[] STEPS = {12, 13, 14, 16, 18, 21, 24, 28, 32, 36, 40};
 
     private final ReadOnlyIntegerWrapper px = new ReadOnlyIntegerWrapper();
+    private final ReadOnlyIntegerWrapper ringPx = new ReadOnlyIntegerWrapper();
 
     /**
      * Starts tracking the font size.
@@ -29,8 +32,11 @@ final class FontSize {
      * @param presenting true in presentation mode, when the rail and the bars are hidden
      */
     FontSize(Scene scene, ReadOnlyBooleanProperty presenting, ObservableValue<Preferences> preferences) {
-        Runnable fit = () ->
-                px.set(fitting(preferences.getValue().fontPx(), scene.getWidth(), scene.getHeight(), presenting.get()));
+        Runnable fit = () -> {
+            int wanted = preferences.getValue().fontPx();
+            px.set(fitting(wanted, scene.getWidth(), scene.getHeight(), presenting.get()));
+            ringPx.set(presenting.get() ? (int) (RING_FACTOR * Math.max(wanted, PRESENTING_PX)) : wanted);
+        };
         scene.widthProperty().addListener(change -> fit.run());
         scene.heightProperty().addListener(change -> fit.run());
         presenting.addListener(change -> fit.run());
@@ -40,6 +46,11 @@ final class FontSize {
 
     ReadOnlyIntegerProperty px() {
         return px.getReadOnlyProperty();
+    }
+
+    /** Returns the font size that a ring has if there is room. */
+    ReadOnlyIntegerProperty ringPx() {
+        return ringPx.getReadOnlyProperty();
     }
 
     static int fitting(int wanted, double width, double height, boolean presenting) {

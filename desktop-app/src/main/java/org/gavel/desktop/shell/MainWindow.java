@@ -341,6 +341,11 @@ public class MainWindow extends ScreenHost implements Keys.Window {
     }
 
     @Override
+    public ReadOnlyIntegerProperty ringFontPx() {
+        return letters.ringPx();
+    }
+
+    @Override
     public boolean readOnly() {
         return readOnly;
     }

@@ -77,6 +77,9 @@ public interface Desk {
     /** How large the window's letters are, px: as preferred, as far as they take no room from the ring. The ring's own follow the preference. */
     ReadOnlyIntegerProperty letters();
 
+    /** Returns the font size that a ring has if there is room. */
+    ReadOnlyIntegerProperty ringFontPx();
+
     /** Nothing may be changed from here: no bids, no starts, no faults. */
     boolean readOnly();
 

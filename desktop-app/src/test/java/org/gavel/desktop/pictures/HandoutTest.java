@@ -190,7 +190,13 @@ class HandoutTest {
                         "Token ",
                         "number filled",
                         "arrow token");
-        handout().rows().forEach(row -> assertThat(blank).contains(row.route()));
+        handout().rows().forEach(row -> assertThat(blank).doesNotContain(row.route() + "<"));
+        assertThat(handout().starters()).isNotEmpty();
+        assertThat(blank).contains(handout().start());
+        assertThat(blank.split("class='number'", -1).length - 1)
+                .as("rows for four candidates at their worst, and spare ones")
+                .isEqualTo(15)
+                .isGreaterThan(handout().rows().size());
         handout().seats().forEach(seat -> assertThat(blank)
                 .contains(">" + seat.uid().shortForm() + "<", ">" + seat.name() + "<"));
     }

@@ -83,6 +83,27 @@ class PresentationTest {
     }
 
     @Test
+    void shouldEnlargeTheRingsLabelsMoreThanTheOtherText() {
+        try (TestWindow window = TestWindow.open(FakeFeed.ringOf(NODES), TestWindow.preferences(), 1_366, 768)) {
+            TestWindow.await(
+                    "a ring", () -> window.window().view().get().nodes().size() == NODES);
+            Label name = (Label)
+                    window.find(Ids.Cluster.node(Statuses.uid(0)), Node.class).lookup(".name");
+            press(window, KeyCode.CONTROL, KeyCode.DIGIT0);
+            double namePx = name.getFont().getSize();
+            Label other = (Label) window.window().scene().lookup(".vote-count .label");
+            double otherPx = other.getFont().getSize();
+
+            press(window, KeyCode.F11);
+
+            TestWindow.await("the other text has grown", () -> other.getFont().getSize() > otherPx);
+            TestWindow.await(
+                    "the names have grown most",
+                    () -> name.getFont().getSize() / namePx > other.getFont().getSize() / otherPx);
+        }
+    }
+
+    @Test
     void shouldEnlargeTheNodesAndTheirNamesWithTheFontSize() {
         try (TestWindow window = TestWindow.open(FakeFeed.ringOf(NODES), TestWindow.preferences(), 1_440, 900)) {
             TestWindow.await(

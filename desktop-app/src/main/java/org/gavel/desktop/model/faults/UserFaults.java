@@ -5,6 +5,7 @@ import java.util.Deque;
 import java.util.List;
 import org.gavel.desktop.model.NodeEpisode;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.DownCause;
 
 /** Remembers the faults that the user has caused or ended in this app. It is used on the JavaFX thread. */
 public final class UserFaults {
@@ -19,12 +20,12 @@ public final class UserFaults {
      * @param victim the node that it takes down, or {@link Uid#NOBODY}
      */
     public record Fault(long atMs, String text, Uid victim) {
-        private boolean hasCaused(NodeEpisode episode) {
+        private boolean isToldBy(NodeEpisode episode) {
             return episode.node().equals(victim)
                     && episode.isDown()
                     && episode.untilMs() > atMs
                     && episode.fromMs() < atMs + NOTICED_MS_MAX
-                    && episode.fault().filter(fault -> !fault.by().isEmpty()).isPresent();
+                    && (episode.cause() == DownCause.SHUT_DOWN || episode.fault().filter(fault -> !fault.by().isEmpty()).isPresent());
         }
     }
 
@@ -52,10 +53,10 @@ public final class UserFaults {
         return List.copyOf(faults);
     }
 
-    /** Returns the faults of which no episode says who caused it, oldest first. */
+    /** Leaves out each fault whose episode says the same, as "amber was killed by Mika" does. */
     public List<Fault> notToldBy(List<NodeEpisode> episodes) {
         return faults.stream()
-                .filter(fault -> episodes.stream().noneMatch(fault::hasCaused))
+                .filter(fault -> episodes.stream().noneMatch(fault::isToldBy))
                 .toList();
     }
 

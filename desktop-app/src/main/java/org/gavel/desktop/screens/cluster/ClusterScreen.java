@@ -8,7 +8,6 @@ import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
-import javafx.stage.Stage;
 import org.gavel.desktop.feed.SimulationControls;
 import org.gavel.desktop.feed.steps.PausedInstant;
 import org.gavel.desktop.feed.steps.StepReport;
@@ -46,8 +45,6 @@ public final class ClusterScreen implements Screen {
     private static final double WIDTH_MIN_EM = 65;
 
     private static final double WINDOW_HEIGHT_MIN_EM = 48;
-    /** In full screen, the side panel and the bars are hidden, so the cards may be this much larger. */
-    private static final double FULL_SCREEN_ROOM = 1.25;
     /** The app learns of a fault within this time. */
     private static final long FAULT_NOTICED_MS = 3_000;
     /** An election's result covers a warning for this long at most. */
@@ -127,6 +124,8 @@ public final class ClusterScreen implements Screen {
         root.layoutBoundsProperty().addListener((property, before, now) -> fit());
         desk.letters().addListener((property, before, now) -> fit());
         desk.preferences().addListener((property, before, now) -> dress(now));
+        desk.ringFontPx()
+                .addListener((property, before, now) -> dress(desk.preferences().get()));
         desk.selectedNode().addListener((property, before, now) -> onSelected(now));
         dress(desk.preferences().get());
         draw();
@@ -134,7 +133,7 @@ public final class ClusterScreen implements Screen {
     }
 
     private void dress(Preferences preferences) {
-        ring.dress(preferences.fontPx(), preferences.reducedMotion());
+        ring.dress(desk.ringFontPx().get(), preferences.reducedMotion());
     }
 
     private void fit() {
@@ -159,8 +158,7 @@ public final class ClusterScreen implements Screen {
     private int fontPx() {
         double height =
                 root.getScene() == null ? root.getHeight() : root.getScene().getHeight();
-        double room = desk.window() instanceof Stage stage && stage.isFullScreen() ? FULL_SCREEN_ROOM : 1;
-        int fitting = (int) (room * Math.min(root.getWidth() / WIDTH_MIN_EM, height / WINDOW_HEIGHT_MIN_EM));
+        int fitting = (int) Math.min(root.getWidth() / WIDTH_MIN_EM, height / WINDOW_HEIGHT_MIN_EM);
         return Math.min(desk.letters().get(), Math.max(Preferences.FONT_PX, fitting));
     }
 

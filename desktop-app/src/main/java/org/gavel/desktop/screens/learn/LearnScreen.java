@@ -78,6 +78,7 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
         root.widthProperty().addListener((property, before, now) -> fit());
         desk.letters().addListener((property, before, now) -> fit());
         desk.preferences().addListener((property, before, now) -> applyPreferences(now));
+        desk.ringFontPx().addListener((property, before, now) -> applyPreferences(desk.preferences().get()));
         applyPreferences(desk.preferences().get());
         return root;
     }
@@ -109,8 +110,8 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     }
 
     private void applyPreferences(Preferences preferences) {
-        ring.applyPreferences(preferences);
-        rule.applyPreferences(preferences);
+        ring.applyPreferences(preferences, desk.ringFontPx().get());
+        rule.applyPreferences(preferences, desk.ringFontPx().get());
         if (list != null) {
             List<String> learnt = List.of(preferences.learnt().split(" "));
             list.mark(number -> learnt.contains(names.get(number)));

@@ -46,9 +46,9 @@ final class LessonRing extends VBox {
         getChildren().addAll(picture, chosen, legend);
     }
 
-    void applyPreferences(Preferences preferences) {
+    void applyPreferences(Preferences preferences, int ringFontPx) {
         fontPx = preferences.fontPx();
-        ring.dress(fontPx, preferences.reducedMotion());
+        ring.dress(ringFontPx, preferences.reducedMotion());
     }
 
     /** Shows the presented view, and lets the tick's bids travel. */

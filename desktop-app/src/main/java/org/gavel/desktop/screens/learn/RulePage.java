@@ -109,8 +109,8 @@ final class RulePage extends BorderPane {
         return card;
     }
 
-    void applyPreferences(Preferences preferences) {
-        ring.applyPreferences(preferences);
+    void applyPreferences(Preferences preferences, int ringFontPx) {
+        ring.applyPreferences(preferences, ringFontPx);
     }
 
     void begin(BrokenRule rule) {

@@ -142,6 +142,40 @@ public record Handout(Election election) {
         return new Seat(node, name(node), note, part != Part.CANDIDATE && part != Part.RELAY);
     }
 
+    /** Returns the nodes that sent a token of the first attempt before any had reached them, by their IDs. */
+    public List<Uid> starters() {
+        List<ElectionMessage> tokens = account().lcr().all().stream()
+                .filter(message -> message.kind() == Kind.TOKEN && message.sending() != null)
+                .toList();
+        return tokens.stream()
+                .filter(token -> token.epoch() == tokens.get(0).epoch())
+                .filter(token -> tokens.stream()
+                        .noneMatch(earlier -> earlier.receipt() != null
+                                && earlier.to().equals(token.from())
+                                && earlier.receipt().logicalTime() < token.sending().logicalTime()))
+                .map(ElectionMessage::from)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Says who starts, which a student needs in order to work out the messages. */
+    public String start() {
+        List<String> names = starters().stream().map(this::name).toList();
+        if (names.isEmpty()) {
+            return "The app does not know who started, so assume that all candidates do.";
+        }
+        boolean isRepeated = account().lcr().all().stream().map(ElectionMessage::epoch).distinct().count() > 1;
+        return listed(names) + (names.size() == 1 ? " starts" : " start") + " the election."
+                + (names.size() < account().candidates().size() ? " Any other node waits until a token reaches it." : "")
+                + (isRepeated ? " Work out only its first attempt." : "");
+    }
+
+    private static String listed(List<String> names) {
+        int last = names.size() - 1;
+        return last == 0 ? names.get(0) : String.join(", ", names.subList(0, last)) + " and " + names.get(last);
+    }
+
     private boolean hasSent(Uid node) {
         return account().lcr().all().stream().anyMatch(message -> message.from().equals(node));
     }
@@ -277,7 +311,7 @@ public record Handout(Election election) {
                 .toList();
         String promises = names.size() == 1
                 ? leader + " got a quorum of promises for epoch " + account().epoch() + "."
-                : String.join(", ", names.subList(0, names.size() - 1)) + " and " + names.get(names.size() - 1)
+                : listed(names)
                         + " promised epoch " + account().epoch()
                         + ". They are a quorum, which is a majority of the nodes that vote.";
         long lastIndex = promised().map(event -> event.facts().index()).orElse(0L);

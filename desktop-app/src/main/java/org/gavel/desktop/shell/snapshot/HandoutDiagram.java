@@ -82,10 +82,11 @@ final class HandoutDiagram {
                 .flatMap(nodes -> nodes)
                 .distinct()
                 .toList();
-        int nomination = handout.winningReturn()
+        // A blank diagram is always one band, so that its length tells nothing.
+        int nomination = isBlank ? COLUMNS_MAX - RECOVERY_COLUMNS : handout.winningReturn()
                 .map(ElectionMessage::step)
                 .orElseGet(() -> lastStep(traced.stream().filter(message -> message.kind() == Kind.TOKEN)));
-        int last = Math.max(nomination + RECOVERY_COLUMNS, lastStep(traced.stream()));
+        int last = Math.max(nomination + RECOVERY_COLUMNS, isBlank ? 0 : lastStep(traced.stream()));
         List<Columns> bands = new ArrayList<>();
         if (last <= COLUMNS_MAX) {
             bands.add(new Columns(0, last, nomination));

@@ -16,6 +16,9 @@ import org.gavel.protocol.identity.Uid;
 /** Writes a handout as a page for printing, either complete or blank for students to fill in. */
 public final class HandoutPage {
     private static final String BLANK_LINE = "<p class='blank'></p>";
+    private static final int BLANK_ROWS_STEP = 5;
+    /** This many fill two pages, and nobody works out a longer election by hand. */
+    private static final int BLANK_ROWS_MAX = 60;
 
     private final Handout handout;
     private final boolean isBlank;
@@ -71,7 +74,7 @@ public final class HandoutPage {
             add(
                     "p",
                     "",
-                    "Work out what each message of LCR carries, and what its receiver does with it. Then draw the messages.");
+                    handout.start() + " List the messages of LCR, and what each receiver does with them. The table has spare rows. Then draw the messages.");
             body.append(
                     "<p class='answers'><span>Your name</span><span>Winner</span><span>Tokens</span><span>Announcements</span></p>");
         } else {
@@ -88,7 +91,11 @@ public final class HandoutPage {
                         seats, isBlank ? Uid.NOBODY : handout.account().leader()))
                 .append(
                         "</div><div><h2>The messages of LCR</h2><table><thead><tr><th></th><th>From, to</th><th>Message</th><th>At the receiver</th></tr></thead>");
-        handout.rows().forEach(this::addRow);
+        if (isBlank) {
+            addBlankRows();
+        } else {
+            handout.rows().forEach(this::addRow);
+        }
         body.append("</table></div></div>");
         boolean hasEmptyToken = handout.rows().stream()
                 .anyMatch(row ->
@@ -104,16 +111,28 @@ public final class HandoutPage {
                                 : ""));
     }
 
+    /** The number of rows depends only on the size of the ring, so that it does not give the answer away. */
+    private void addBlankRows() {
+        long nodes = seats.stream().filter(seat -> !seat.isSkipped()).count();
+        long worstCase = nodes * (nodes + 1) / 2 + nodes;
+        long rows = Math.min(BLANK_ROWS_MAX, (worstCase / BLANK_ROWS_STEP + 1) * BLANK_ROWS_STEP);
+        for (int number = 1; number <= rows; number++) {
+            body.append("<tr><td>");
+            add("span", "number", String.valueOf(number));
+            body.append("</td><td></td><td></td><td></td></tr>");
+        }
+    }
+
     private void addRow(Row row) {
         if (!row.heading().isEmpty()) {
             body.append("<tr><th colspan='4' class='attempt'>" + Markup.escaped(row.heading()) + "</th></tr>");
         }
         body.append("<tr><td>");
-        add("span", row.isWinners() && !isBlank ? "number filled" : "number", String.valueOf(row.number()));
+        add("span", row.isWinners() ? "number filled" : "number", String.valueOf(row.number()));
         body.append("</td>");
         add("td", "", row.route());
-        add("td", "", isBlank ? "" : row.content());
-        add("td", "", isBlank ? "" : row.fate());
+        add("td", "", row.content());
+        add("td", "", row.fate());
         body.append("</tr>");
     }
 

@@ -90,7 +90,7 @@ class StagedCasesTest {
                         text -> assertThat(text).isEqualTo("You added the node 0500"),
                         text -> assertThat(text).startsWith("You shut down "));
         TestWindow.run(() -> window.window().selectedNode().set(Uid.NOBODY));
-        TestWindow.await("Activity lists the shutdown", () -> activity().contains("was shut down by"));
+        TestWindow.await("Activity lists the shutdown", () -> activity().contains("It was the manager"));
         assertThat(TestWindow.call(this::activity)).contains("You added").doesNotContain("You shut down");
     }
 

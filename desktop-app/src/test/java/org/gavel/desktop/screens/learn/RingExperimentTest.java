@@ -51,6 +51,13 @@ class RingExperimentTest {
         return hops;
     }
 
+    /** The worksheet asks the students to derive it. */
+    @Test
+    void shouldNotGiveTheFormulaAway() {
+        RingExperiment falling = new RingExperiment(RingExperiment.Order.FALLING.ids(5, 1), List.of(), 1, true);
+        assertThat(falling.lessonFile()).doesNotContain("n(n+1)/2", "2n");
+    }
+
     @Test
     void shouldNeedFifteenTokensOnAFallingRingOfFiveAndCompareBothPredictions() {
         assertThat(play(Order.FALLING.ids(5, 1), List.of(), 15))

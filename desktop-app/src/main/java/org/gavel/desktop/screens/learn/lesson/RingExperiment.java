@@ -111,9 +111,8 @@ public record RingExperiment(List<Uid> ring, List<Uid> starters, int seed, boole
                 "",
                 "{the manager} won after {token messages}.",
                 "",
-                "If all " + n + " nodes start, the textbook predicts 2n − 1 = " + (2 * n - 1) + " token messages for"
-                        + " rising IDs, and n(n+1)/2 = " + n * (n + 1) / 2 + " for falling IDs. If only one starts,"
-                        + " it predicts n plus the hops from that node to the highest ID.",
+                "A token travels until it reaches a higher ID, or returns to its own node. Add up the hops of the"
+                        + " tokens. Which order of " + n + " IDs needs the most, and which the fewest?",
                 "");
     }
 
