@@ -25,7 +25,10 @@ public final class UserFaults {
                     && episode.isDown()
                     && episode.untilMs() > atMs
                     && episode.fromMs() < atMs + NOTICED_MS_MAX
-                    && (episode.cause() == DownCause.SHUT_DOWN || episode.fault().filter(fault -> !fault.by().isEmpty()).isPresent());
+                    && (episode.cause() == DownCause.SHUT_DOWN
+                            || episode.fault()
+                                    .filter(fault -> !fault.by().isEmpty())
+                                    .isPresent());
         }
     }
 

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.learn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.feed.ClusterFeed;
@@ -88,7 +89,7 @@ final class LearnModel implements AutoCloseable {
     /**
      * Advances the diagram, and withholds the page's results until the pictures have shown them.
      *
-     * @param electionPlaying whether the ring is still showing an election step by step
+     * @param electionPlaying whether the ring is still showing an election or another story step by step
      */
     void update(long nowMs, boolean electionPlaying) {
         LessonView latest = run.view();
@@ -115,6 +116,10 @@ final class LearnModel implements AutoCloseable {
 
     Optional<LessonAuction> auction() {
         return run.auction();
+    }
+
+    OptionalLong joinWantedSinceMs() {
+        return run.joinWantedSinceMs();
     }
 
     Partition partition() {

@@ -78,7 +78,9 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
         root.widthProperty().addListener((property, before, now) -> fit());
         desk.letters().addListener((property, before, now) -> fit());
         desk.preferences().addListener((property, before, now) -> applyPreferences(now));
-        desk.ringFontPx().addListener((property, before, now) -> applyPreferences(desk.preferences().get()));
+        desk.ringFontPx()
+                .addListener((property, before, now) ->
+                        applyPreferences(desk.preferences().get()));
         applyPreferences(desk.preferences().get());
         return root;
     }
@@ -277,7 +279,7 @@ public final class LearnScreen implements Screen, PageCard.Actions, RulePage.Act
     }
 
     private void show() {
-        stage.showRing(model.tick(), model.partition(), model.auction().stream().toList());
+        stage.showRing(model.tick(), model.partition(), model.auction().stream().toList(), model.joinWantedSinceMs());
         model.update(desk.clock().elapsedMs(), stage.isPresentingElection());
         stage.showCards(model.playback());
         if (page.show() && root.getScene() != null && !(root.getScene().getFocusOwner() instanceof Button)) {

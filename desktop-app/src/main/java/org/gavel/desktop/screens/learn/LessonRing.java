@@ -1,7 +1,9 @@
 package org.gavel.desktop.screens.learn;
 
 import java.util.List;
+import java.util.Optional;
 import javafx.geometry.Pos;
+import javafx.scene.control.Button;
 import javafx.scene.control.Label;
 import javafx.scene.layout.Priority;
 import javafx.scene.layout.StackPane;
@@ -25,6 +27,7 @@ final class LessonRing extends VBox {
     private final RingLegend legend;
     private final Label chosen = Labels.wrapping("", "caption", "card-footer");
 
+    private final Button replay = new Button("Replay the join");
     private int fontPx = Preferences.FONT_PX;
     private Uid selected = Uid.NOBODY;
     private ClusterView view = ClusterView.EMPTY;
@@ -36,12 +39,15 @@ final class LessonRing extends VBox {
         getStyleClass().addAll("card", "flush", "lesson-ring");
         setMinSize(0, 0);
         Label simulated = Labels.untruncated("Simulated", "chip");
-        StackPane picture = new StackPane(ring, simulated);
+        StackPane picture = new StackPane(ring, simulated, replay);
         picture.getStyleClass().add("lesson-picture");
         picture.setMinSize(0, 0);
         picture.setPrefSize(0, 0);
         StackPane.setAlignment(simulated, Pos.BOTTOM_LEFT);
 
+        StackPane.setAlignment(replay, Pos.BOTTOM_RIGHT);
+        replay.setId("lesson-replay");
+        replay.setVisible(false);
         VBox.setVgrow(picture, Priority.ALWAYS);
         getChildren().addAll(picture, chosen, legend);
     }
@@ -64,6 +70,12 @@ final class LessonRing extends VBox {
         ring.show(now, now.groups().isEmpty() ? "" : now.groups().get(0).auctionId(), board);
         chosen.setText(now.node(selected).map(LessonRing::sentence).orElse(""));
         Visibility.show(!chosen.getText().isEmpty(), chosen);
+    }
+
+    /** Shows a button that plays the join again, or hides it. */
+    void offerReplay(Optional<Runnable> action) {
+        replay.setVisible(action.isPresent());
+        action.ifPresent(play -> replay.setOnAction(event -> play.run()));
     }
 
     /** Draws a partition with the next view. */

@@ -3,6 +3,7 @@ package org.gavel.desktop.screens.learn;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -104,6 +105,10 @@ final class LessonRun implements AutoCloseable {
         return player.auction();
     }
 
+    OptionalLong joinWantedSinceMs() {
+        return player.joinWantedSinceMs();
+    }
+
     Partition partition() {
         return Partition.around(player.cutOff());
     }
@@ -124,7 +129,11 @@ final class LessonRun implements AutoCloseable {
         }
         modelled = current;
         model = new ClusterModel();
-        return new Tick(model.absorb(withoutFormation(frame)), List.of(), List.of(), true);
+        // A node that the first page adds may have joined before this first frame.
+        long sinceMs = joinWantedSinceMs().orElse(Long.MAX_VALUE);
+        List<TraceEvent> ofJoin =
+                frame.events().stream().filter(event -> event.atMs() >= sinceMs).toList();
+        return new Tick(model.absorb(withoutFormation(frame)), ofJoin, List.of(), true);
     }
 
     /**

@@ -1,6 +1,8 @@
 package org.gavel.desktop.screens.learn;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
 import javafx.scene.input.KeyEvent;
@@ -10,13 +12,16 @@ import org.gavel.desktop.model.Partition;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.model.preferences.Preferences;
+import org.gavel.desktop.model.story.Story;
+import org.gavel.desktop.model.story.StoryBook;
+import org.gavel.desktop.model.story.StoryKind;
 import org.gavel.desktop.screens.election.ElectionPanel;
 import org.gavel.desktop.screens.learn.lesson.Diagram;
 import org.gavel.desktop.screens.learn.lesson.LessonAuction;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.Desk;
 
-/** Arranges the pictures of a lesson: the ring, the steps of an election above it, and a diagram beside or below it. */
+/** Arranges the pictures of a lesson: the ring, the steps of a story above it, and a diagram beside or below it. */
 final class LessonStage extends BorderPane {
     /** From this width, a card fits beside the ring. The first window on a screen of 1366 pixels has it. */
     private static final double WIDE_EM = 56;
@@ -43,6 +48,10 @@ final class LessonStage extends BorderPane {
     private final BorderPane page;
     private final ElectionPanel election;
     private final DiagramCard diagram = new DiagramCard();
+    private final StoryBook stories = new StoryBook();
+    /** The join that has begun to play by itself, or null. */
+    private Story.Id played;
+
     private int em;
 
     /** @param page the pane around the stage and the text, whose top takes the steps if the stage is too narrow */
@@ -69,15 +78,31 @@ final class LessonStage extends BorderPane {
     }
 
     /** Shows the ring as the election panel presents it, with these auctions in its centre. */
-    void showRing(Tick tick, Partition partition, List<LessonAuction> auctions) {
+    void showRing(Tick tick, Partition partition, List<LessonAuction> auctions, OptionalLong joinWantedSinceMs) {
         if (tick.reset()) {
             election.reset();
+            played = null;
         }
+        stories.absorb(tick);
+        election.update(stories);
+        playJoin(joinWantedSinceMs.orElse(Long.MAX_VALUE));
         List<BoardLine> board = auctions.stream()
                 .map(one -> BoardLine.of(one.auctionId(), one.title(), one.priceCents(), one.bids(), MoneyFormat.PLAIN))
                 .toList();
         ring.showPartition(partition);
         ring.show(tick, partition.fromEachSide(election.present(tick.view())), board);
+    }
+
+    /** Plays the first join since this time once, and then offers it again. */
+    private void playJoin(long sinceMs) {
+        Optional<Story> join = stories.all().stream()
+                .filter(story -> story.kind() == StoryKind.NODE_JOINS && story.atMs() >= sinceMs)
+                .findFirst();
+        join.filter(story -> !story.id().equals(played)).ifPresent(story -> {
+            played = story.id();
+            election.play(story);
+        });
+        ring.offerReplay(join.filter(story -> !election.isPresenting()).map(story -> () -> election.play(story)));
     }
 
     boolean isPresentingElection() {

@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.learn;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -160,7 +161,8 @@ final class RulePage extends BorderPane {
                         .filter(group -> group.priceCents() >= 0)
                         .map(group -> new LessonAuction(
                                 group.auctionId(), group.auctionId(), group.priceCents(), group.bids()))
-                        .toList());
+                        .toList(),
+                OptionalLong.empty());
         logs.update(run.logsSoFar(), clock.elapsedMs(), stage.isPresentingElection());
         stage.showCards(logs);
         boolean presenting = stage.isPresentingElection() || logs.isBehind();

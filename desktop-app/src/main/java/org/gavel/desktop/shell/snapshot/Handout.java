@@ -152,7 +152,8 @@ public record Handout(Election election) {
                 .filter(token -> tokens.stream()
                         .noneMatch(earlier -> earlier.receipt() != null
                                 && earlier.to().equals(token.from())
-                                && earlier.receipt().logicalTime() < token.sending().logicalTime()))
+                                && earlier.receipt().logicalTime()
+                                        < token.sending().logicalTime()))
                 .map(ElectionMessage::from)
                 .distinct()
                 .sorted()
@@ -165,9 +166,15 @@ public record Handout(Election election) {
         if (names.isEmpty()) {
             return "The app does not know who started, so assume that all candidates do.";
         }
-        boolean isRepeated = account().lcr().all().stream().map(ElectionMessage::epoch).distinct().count() > 1;
+        boolean isRepeated = account().lcr().all().stream()
+                        .map(ElectionMessage::epoch)
+                        .distinct()
+                        .count()
+                > 1;
         return listed(names) + (names.size() == 1 ? " starts" : " start") + " the election."
-                + (names.size() < account().candidates().size() ? " Any other node waits until a token reaches it." : "")
+                + (names.size() < account().candidates().size()
+                        ? " Any other node waits until a token reaches it."
+                        : "")
                 + (isRepeated ? " Work out only its first attempt." : "");
     }
 

@@ -83,9 +83,11 @@ final class HandoutDiagram {
                 .distinct()
                 .toList();
         // A blank diagram is always one band, so that its length tells nothing.
-        int nomination = isBlank ? COLUMNS_MAX - RECOVERY_COLUMNS : handout.winningReturn()
-                .map(ElectionMessage::step)
-                .orElseGet(() -> lastStep(traced.stream().filter(message -> message.kind() == Kind.TOKEN)));
+        int nomination = isBlank
+                ? COLUMNS_MAX - RECOVERY_COLUMNS
+                : handout.winningReturn()
+                        .map(ElectionMessage::step)
+                        .orElseGet(() -> lastStep(traced.stream().filter(message -> message.kind() == Kind.TOKEN)));
         int last = Math.max(nomination + RECOVERY_COLUMNS, isBlank ? 0 : lastStep(traced.stream()));
         List<Columns> bands = new ArrayList<>();
         if (last <= COLUMNS_MAX) {

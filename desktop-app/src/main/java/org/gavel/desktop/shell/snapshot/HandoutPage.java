@@ -74,7 +74,8 @@ public final class HandoutPage {
             add(
                     "p",
                     "",
-                    handout.start() + " List the messages of LCR, and what each receiver does with them. The table has spare rows. Then draw the messages.");
+                    handout.start()
+                            + " List the messages of LCR, and what each receiver does with them. The table has spare rows. Then draw the messages.");
             body.append(
                     "<p class='answers'><span>Your name</span><span>Winner</span><span>Tokens</span><span>Announcements</span></p>");
         } else {

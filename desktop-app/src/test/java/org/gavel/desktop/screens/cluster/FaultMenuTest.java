@@ -159,8 +159,14 @@ class FaultMenuTest {
             robot.clickOn("#" + Ids.yes(Ids.Cluster.QUESTION));
             awaitFault("Kept down: " + name);
             see("one node", view -> view.alive() == 1);
-            TestWindow.await("Activity has the kill once", () -> window.window().userFaults().all().stream().anyMatch(fault -> fault.victim().equals(victim))
-                    && window.window().userFaults().notToldBy(window.window().view().get().episodes()).isEmpty());
+            TestWindow.await(
+                    "Activity has the kill once",
+                    () -> window.window().userFaults().all().stream()
+                                    .anyMatch(fault -> fault.victim().equals(victim))
+                            && window.window()
+                                    .userFaults()
+                                    .notToldBy(window.window().view().get().episodes())
+                                    .isEmpty());
             assertThat(machine.living().get(0).errorTail()).doesNotContain("restarts in");
 
             TestWindow.await("Restart is offered", () -> window.find(RingPane.restartId(victim), Node.class)

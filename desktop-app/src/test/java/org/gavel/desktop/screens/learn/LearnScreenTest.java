@@ -127,8 +127,7 @@ class LearnScreenTest {
             TestWindow.await(
                     "it is done",
                     () -> window.window().preferences().get().learnt().equals("16-lost-token.md"));
-            Path pictures = Files.createDirectories(Path.of("target", "pictures"));
-            PngFile.write(TestWindow.call(() -> scene.snapshot(null)), pictures.resolve("exercise.png"));
+            savePicture(scene, "exercise");
             press(window, "exercise-back");
             TestWindow.await("the lesson has no bar", () -> texts(scene, "#exercise-bar .label")
                     .isEmpty());
@@ -187,22 +186,52 @@ class LearnScreenTest {
     }
 
     @Test
-    void shouldShowTheWholeJoinAndEveryIdOnASmallLaptop() {
+    void shouldPlayTheStoryOfTheJoinBeforeTheAnswerOnASmallLaptop() throws IOException {
         try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3), TestWindow.preferences(), 1_366, 700)) {
             TestWindow.run(() -> window.window().open(ScreenId.LEARN));
             press(window, Ids.Learn.lesson(11));
             press(window, Ids.Learn.NEXT);
             press(window, Ids.Learn.choice(1));
             Scene scene = window.window().scene();
-            TestWindow.await("the last message is drawn", () -> {
-                if (scene.lookup("#diagram-step") instanceof Button step) {
-                    step.fire();
-                }
-                return texts(scene, ".message-label").contains("Committed");
-            });
-            assertThat(TestWindow.call(() -> texts(scene, ".message-label"))).contains("Hello (broadcast)");
-            assertThat(TestWindow.call(() -> texts(scene, ".lesson-ring .uid"))).contains("c000", "3000", "9000");
+
+            awaitHello(scene);
+            assertThat(page(window)).doesNotContain("You predicted");
+            assertThat(TestWindow.call(() -> texts(scene, ".lesson-ring .uid")))
+                    .contains("c000", "3000", "9000", "7000");
+            savePicture(scene, "lesson-join");
+
+            press(window, "election-skip");
+            TestWindow.await("the answer", () -> page(window).contains("You predicted"));
+            savePicture(scene, "lesson-joined");
+            press(window, "lesson-replay");
+            awaitHello(scene);
         }
+    }
+
+    @Test
+    void shouldPlayAJoinWithWhichALessonFileBegins(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("join.txt"),
+                "# Join\nNodes: 3\nDo: show the next join\nDo: add node 0001\nDo: wait for one ring\n");
+        try (TestWindow window = TestWindow.open(FakeFeed.ringOf(3))) {
+            TestWindow.run(() -> window.window().open(ScreenId.LEARN, file));
+            awaitHello(window.window().scene());
+        }
+    }
+
+    /** Waits for the first step of a join, and goes back to it if the story is further on. */
+    private static void awaitHello(Scene scene) {
+        TestWindow.await("the broadcast", () -> {
+            if (scene.lookup("#election-back") instanceof Button back && Visibility.isVisible(back)) {
+                back.fire();
+            }
+            return String.join("", texts(scene, "#election-caption")).contains("broadcasts Hello");
+        });
+    }
+
+    private static void savePicture(Scene scene, String name) throws IOException {
+        Path pictures = Files.createDirectories(Path.of("target", "pictures"));
+        PngFile.write(TestWindow.call(() -> scene.snapshot(null)), pictures.resolve(name + ".png"));
     }
 
     /** The first window on a screen of 1366x768 leaves a margin around itself. */

@@ -9,10 +9,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.model.faults.Split;
+import org.gavel.desktop.model.story.Story;
 import org.gavel.desktop.screens.learn.PlayedLesson.Page;
 import org.gavel.desktop.screens.learn.lesson.Diagram;
-import org.gavel.desktop.screens.learn.lesson.Diagram.Arrow;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Cell;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Lane;
 import org.gavel.desktop.screens.learn.lesson.Diagram.Row;
@@ -31,8 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class LessonClaimsTest {
     private static final int SEEDS_MIN = Integer.getInteger("gavel.seeds", 2);
     private static final int SEEDS_MAX = Math.max(SEEDS_MIN, 20);
-    private static final Map<String, Set<String>> OUTCOMES = Map.of(
-            "11", Set.of("the manager answers first", "another member answers first"), "13", Set.of("Ada", "Ben"));
+    private static final Map<String, Set<String>> OUTCOMES = Map.of("13", Set.of("Ada", "Ben"));
 
     private final Set<String> outcomes = new HashSet<>();
 
@@ -218,20 +218,17 @@ class LessonClaimsTest {
     private void broadcastFindsTheManager(Page page) {
         NodeView manager = only(page, Kind.MANAGER);
         assertThat(page.text()).contains(verdict(manager), "delta takes the last place");
-        assertThat(page.diagram().arrows())
-                .contains(new Arrow(List.of("delta"), List.of(manager.name()), "JoinRequest", List.of()))
-                .extracting(Arrow::label)
-                .containsSubsequence(
-                        "Hello (broadcast)", "HelloReply", "JoinRequest", "New view", "Stored", "Committed");
-        assertThat(rows(page.diagram(), 0)).hasSize(4).allSatisfy(row -> assertThat(row.cells())
-                .extracting(Cell::text)
-                .containsExactly("amber", "birch", "cedar", "delta"));
-        Arrow reply = page.diagram().arrows().stream()
-                .filter(arrow -> arrow.label().equals("HelloReply"))
+        Story join = page.stories().stream()
+                .filter(story -> story.summary().headline().equals("delta joined the ring"))
                 .findFirst()
                 .orElseThrow();
-        outcomes.add(
-                (reply.from().get(0).equals(manager.name()) ? "the manager" : "another member") + " answers first");
+        assertThat(join.stages()).containsSubsequence(Stage.HELLO, Stage.ANSWERS, Stage.JOIN_REQUEST, Stage.LOG);
+        assertThat(join.steps())
+                .extracting(step -> step.caption().headline())
+                .contains("delta asks the manager, " + manager.name() + ", to admit it");
+        assertThat(page.ring().nodes())
+                .hasSize(4)
+                .allMatch(node -> node.status().view().equals(page.ring().viewId()));
     }
 
     private static void laterBidsAreHeldBack(Page page) {

@@ -7,6 +7,8 @@ import java.util.stream.Collectors;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Partition;
+import org.gavel.desktop.model.story.Story;
+import org.gavel.desktop.model.story.StoryBook;
 import org.gavel.desktop.screens.learn.lesson.Choice;
 import org.gavel.desktop.screens.learn.lesson.Diagram;
 import org.gavel.desktop.screens.learn.lesson.Lesson;
@@ -23,7 +25,7 @@ import org.gavel.node.verification.simulation.World;
  */
 final class PlayedLesson implements LessonPlayer.Simulator {
     /** A finished page with its pictures. */
-    record Page(LessonView view, ClusterView ring, Partition partition) {
+    record Page(LessonView view, ClusterView ring, Partition partition, List<Story> stories) {
         String text() {
             return view.lines().stream().map(LessonView.Line::text).collect(Collectors.joining("\n"));
         }
@@ -48,6 +50,7 @@ final class PlayedLesson implements LessonPlayer.Simulator {
     private final List<Page> pages = new ArrayList<>();
     private Consumer<World> firstPage;
     private WatchedWorld watched;
+    private StoryBook stories;
     private boolean paused;
     private boolean solved;
 
@@ -75,9 +78,9 @@ final class PlayedLesson implements LessonPlayer.Simulator {
             }
         }
         firstPage = pages.isEmpty() ? player.repetition(() -> solved = true) : firstPage;
-        watched.run(1, tick -> {});
+        watched.run(1, stories::absorb);
         Partition partition = Partition.around(player.cutOff());
-        pages.add(new Page(player.view(), partition.fromEachSide(watched.view()), partition));
+        pages.add(new Page(player.view(), partition.fromEachSide(watched.view()), partition, stories.all()));
     }
 
     /** Returns a page by its number, which starts at 1. */
@@ -111,7 +114,8 @@ final class PlayedLesson implements LessonPlayer.Simulator {
         watched = new WatchedWorld(seed);
         start.accept(watched.world());
         // Like the screen, the model sees the ring as soon as it has formed.
-        watched.run(1, tick -> {});
+        stories = new StoryBook();
+        watched.run(1, stories::absorb);
     }
 
     @Override

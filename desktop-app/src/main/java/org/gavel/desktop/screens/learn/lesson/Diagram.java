@@ -41,7 +41,7 @@ public record Diagram(String title, String caption, List<Lane> lanes, List<Arrow
         PLAIN,
         /** A bid that is stored but not committed, or received but not delivered. */
         WAITING,
-        /** A committed or accepted bid, or a member that has just joined. */
+        /** A committed or accepted bid. */
         DONE,
         REJECTED,
         /** A committed bid that this replica lacks. */

@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.learn.lesson;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** Records a frame whenever a lesson's diagram changes. It outlives the lesson's clusters. */
 final class DiagramRecorder {
@@ -11,14 +12,27 @@ final class DiagramRecorder {
     private final TokenCounts tokenCounts = new TokenCounts();
     private List<Diagram> frames = List.of();
     private DiagramSource source = () -> Diagram.NONE;
+    private volatile OptionalLong joinWantedSinceMs = OptionalLong.empty();
 
     void show(DiagramSource next) {
         source = next;
+        joinWantedSinceMs = OptionalLong.empty();
         record();
     }
 
     void hide() {
         show(() -> Diagram.NONE);
+    }
+
+    /** Removes the diagram, because the ring itself plays the story of a join. */
+    void showNextJoin(long wallClockMs) {
+        hide();
+        joinWantedSinceMs = OptionalLong.of(wallClockMs);
+    }
+
+    /** Any thread may call this. */
+    OptionalLong joinWantedSinceMs() {
+        return joinWantedSinceMs;
     }
 
     TokenCounts tokenCounts() {

@@ -83,7 +83,8 @@ final class LessonActions {
             form(
                     "show the next join",
                     "show the next join",
-                    found -> show(cluster -> new JoinDiagram(cluster.world()))),
+                    found -> once("", cluster -> cluster.diagrams()
+                            .showNextJoin(cluster.world().nodes().get(0).host().wallClockMs()))),
             form("show the deliveries", "show the deliveries", found -> show(DeliveryDiagram::new)),
             form("show the token count as NAME", "show the token count as (.+)", found -> tokenCount(found.group(1))),
             form("hide the diagram", "hide the diagram", found -> show(cluster -> () -> Diagram.NONE)),

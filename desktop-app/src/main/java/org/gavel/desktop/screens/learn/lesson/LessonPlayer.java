@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -175,6 +176,11 @@ public final class LessonPlayer {
     /** Returns the lesson's auction, if it has one. */
     public Optional<LessonAuction> auction() {
         return Optional.ofNullable(auction);
+    }
+
+    /** Returns the feed's time from which the ring is to play the first join, if the lesson asks for that. */
+    public OptionalLong joinWantedSinceMs() {
+        return diagrams.joinWantedSinceMs();
     }
 
     /** Returns the nodes that are cut off from the others. */

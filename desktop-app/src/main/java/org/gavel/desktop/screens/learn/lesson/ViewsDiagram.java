@@ -28,7 +28,7 @@ final class ViewsDiagram implements DiagramSource {
                 world.livingNodes().stream().collect(Collectors.partitioningBy(cluster::isCutOff));
         for (List<SimulatedNode> side : List.of(sides.get(false), sides.get(true))) {
             List<Row> rows = side.stream()
-                    .map(node -> new Row(node.name(), role(node), members(node, "")))
+                    .map(node -> new Row(node.name(), role(node), members(node)))
                     .toList();
             boolean whole = side.size() == world.livingNodes().size();
             if (!side.isEmpty()) {
@@ -42,13 +42,13 @@ final class ViewsDiagram implements DiagramSource {
         return new Diagram("Views", caption, List.of(), List.of(), tables);
     }
 
-    /** Returns the members of the node's view, and highlights the one with this name. */
-    static List<Cell> members(SimulatedNode node, String highlighted) {
+    /** Returns the members of the node's view. */
+    private static List<Cell> members(SimulatedNode node) {
         if (!node.inside().isMember() || node.inside().view() == null) {
             return List.of();
         }
         return node.inside().view().nodes().stream()
-                .map(member -> new Cell(member.name(), member.name().equals(highlighted) ? Tone.DONE : Tone.PLAIN))
+                .map(member -> new Cell(member.name(), Tone.PLAIN))
                 .toList();
     }
 
