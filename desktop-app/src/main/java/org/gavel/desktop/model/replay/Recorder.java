@@ -110,6 +110,11 @@ public final class Recorder {
         return copy;
     }
 
+    /** Something was heard at this time, or before it. */
+    private boolean reaches(long atMs) {
+        return !moments.isEmpty() && moments.element().atMs() <= atMs;
+    }
+
     /** @return how many moments are kept */
     public int size() {
         return moments.size();
