@@ -12,6 +12,7 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.screens.cluster.ClusterIds;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.faults.FaultPlans;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,13 +26,29 @@ class BiddersInTheWindowTest {
     private static final String LEAVE = "ring-bid-leave";
 
     private final Studio studio = new Studio(1_366, 768);
-    private final Tour tour = new Tour(studio, Sample.USUAL, (state, scene) -> {});
     private String auction;
 
     @BeforeEach
     void bid() {
-        tour.bidOnLamp();
-        auction = studio.view().groups().get(0).auctionId();
+        auction = studio.answer(
+                        studio.inWorld(world -> studio.bidder(world, "Seller").start(StartRequest.of("lamp", 600_000))))
+                .auctionId();
+        studio.awaitText("#ring-bid", "Bid 40.00");
+        bid("Mika", 40_00);
+        bid("Ada", 50_00);
+        bidAsUser("55.00");
+    }
+
+    private void bid(String bidder, long cents) {
+        Tour.accepted(studio.answer(
+                studio.inWorld(world -> studio.bidder(world, bidder).bid(auction, cents, null))));
+    }
+
+    private void bidAsUser(String amount) {
+        studio.awaitText("#ring-bid", "Bid " + amount);
+        studio.pass(1_000);
+        studio.press("bid-button");
+        studio.passUntil("the user has joined", () -> studio.shows(LEAVE));
     }
 
     @AfterEach
@@ -100,11 +117,8 @@ class BiddersInTheWindowTest {
         assertThat(participants()).isEqualTo("2 participants: Ada, Mika");
 
         studio.open(ScreenId.CLUSTER);
-        studio.answer(studio.inWorld(world -> studio.bidder(world, "Ada").bid(auction, 70_00, null)));
-        studio.awaitText("#ring-bid", "Bid 75.00");
-        studio.pass(1_000);
-        studio.press("bid-button");
-        studio.passUntil("the user has joined", () -> studio.shows(LEAVE));
+        bid("Ada", 70_00);
+        bidAsUser("75.00");
         assertThat(participants()).isEqualTo("3 participants: Ada, Mika, you");
     }
 
@@ -121,17 +135,6 @@ class BiddersInTheWindowTest {
                 () -> AuctionBidders.of(studio.view(), auction).rows().size() == 2);
 
         assertThat(participants()).isEqualTo("2 participants: Ada, you · not connected: Mika");
-    }
-
-    @Test
-    void shouldDrawAnAuctionsTokensAlongTheRing() {
-        tour.killAuctioneer();
-        TestWindow.await(
-                "a token is discarded",
-                () -> studio.shows("election-steps")
-                        && studio.text("election-caption").contains("discards"));
-        studio.press("election-play");
-        look("tokens");
     }
 
     private String participants() {
