@@ -8,11 +8,13 @@ import javafx.animation.Timeline;
 import javafx.application.Platform;
 import javafx.css.PseudoClass;
 import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.control.Label;
 import javafx.stage.Stage;
 import javafx.stage.Window;
 import javafx.util.Duration;
 import org.gavel.desktop.launch.SecondProcess;
+import org.gavel.desktop.ui.Visibility;
 
 /**
  * Runs the real app and prints what a user would see before pressing the next key, whenever that changes. It only
@@ -68,6 +70,9 @@ public final class ObservedDesktop {
                         "maximised=" + main.isMaximized(),
                         "focus=" + (focus == null ? "" : focus.getId() == null ? focus.toString() : focus.getId()),
                         "guide=" + (step == null ? "" : step.getId()),
+                        "steps="
+                                + (main.getScene().lookup("#election-steps") instanceof Parent bar
+                                        && Visibility.isVisible(bar)),
                         "result=" + (result instanceof Label label ? label.getText() : ""));
         if (!line.equals(printed)) {
             printed = line;

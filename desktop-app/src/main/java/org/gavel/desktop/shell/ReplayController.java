@@ -82,6 +82,11 @@ final class ReplayController implements Replays {
     }
 
     @Override
+    public void expectNothing() {
+        expected = null;
+    }
+
+    @Override
     public void playIn(Theatre cluster) {
         theatre = cluster;
     }

@@ -28,6 +28,9 @@ public interface Replays {
     /** Lets the next story of this kind play by itself, because the user is about to cause it. */
     void expect(StoryKind kind);
 
+    /** Lets no story but an election play by itself, because the user has gone on. */
+    void expectNothing();
+
     /** Plays the last election. In a recording, it moves to the next or the previous one. */
     void election(boolean next);
 

@@ -25,9 +25,9 @@ class ReplayOnScreenTest {
 
     @BeforeEach
     void bid() {
-        studio.press(ClusterIds.GUIDE_START);
+        studio.followGuide(ClusterIds.GUIDE_START);
         studio.pass(4_000);
-        studio.press(ClusterIds.GUIDE_BID);
+        studio.followGuide(ClusterIds.GUIDE_BID);
         studio.passUntil(
                 "the user is bidding", () -> studio.app().board().get().stream().anyMatch(line -> line.bidding()));
     }

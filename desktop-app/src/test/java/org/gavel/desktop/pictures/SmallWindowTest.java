@@ -18,7 +18,7 @@ class SmallWindowTest {
         try (Studio studio = new Studio(1_120, 780)) {
             assertThat(TestWindow.call(() -> studio.shows(ClusterIds.VOTES))).isFalse();
 
-            studio.press(ClusterIds.GUIDE_START);
+            studio.followGuide(ClusterIds.GUIDE_START);
 
             studio.awaitText("#" + ClusterIds.VOTES, "takes bids");
         }
@@ -27,7 +27,7 @@ class SmallWindowTest {
     @Test
     void shouldKeepTheTabsNameAndGiveTheTimelinesRoomToTheLanes() {
         try (Studio studio = new Studio(800, 560)) {
-            studio.press(ClusterIds.GUIDE_START);
+            studio.followGuide(ClusterIds.GUIDE_START);
             studio.awaitText("#" + ClusterIds.FOCUS, "Banker's lamp");
             studio.pass(500);
             List<String> drawn = TestWindow.call(

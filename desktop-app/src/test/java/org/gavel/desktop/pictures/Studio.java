@@ -204,6 +204,12 @@ final class Studio implements AutoCloseable {
         TestWindow.run(() -> window.find(id, TextInputControl.class).setText(text));
     }
 
+    /** Takes a step of the guide, and skips the story that it plays. */
+    void followGuide(String step) {
+        press(step);
+        press("election-skip");
+    }
+
     /** Presses a button as soon as it is on show and enabled. */
     void press(String id) {
         passUntil(

@@ -68,7 +68,7 @@ final class Tour {
 
     /** Starts an auction from the guide. Two other bidders bid, and then the user. */
     void bidOnLamp() {
-        studio.press(ClusterIds.GUIDE_START);
+        studio.followGuide(ClusterIds.GUIDE_START);
         studio.passUntil(
                 "the auction runs",
                 () -> !studio.app().board().get().isEmpty() && !group().active().isNobody());
@@ -77,7 +77,7 @@ final class Tour {
         bid(sample.name("Mika"), auctionId, sample.cents(40));
         bid(sample.name("Ada"), auctionId, sample.cents(45));
         bid(sample.name("Mika"), auctionId, sample.cents(50));
-        studio.press(ClusterIds.GUIDE_BID);
+        studio.followGuide(ClusterIds.GUIDE_BID);
         studio.watch(7_000);
     }
 

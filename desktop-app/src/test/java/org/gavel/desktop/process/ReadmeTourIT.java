@@ -144,12 +144,14 @@ class ReadmeTourIT {
     }
 
     /**
-     * Goes to the guide and presses this step. On an overloaded machine, a change of manager can withdraw the step or
-     * cover the guide at any moment, so the key is pressed again after each change until the step has the focus.
+     * Goes to the guide and presses this step. The story of the last step covers the guide. On an overloaded machine, a
+     * change of manager can withdraw the step or cover the guide at any moment, so the key is pressed again after each
+     * change until the step has the focus.
      */
     private void doStep(String id) throws Exception {
         BooleanSupplier offered = () -> observed("guide").equals(id);
-        BooleanSupplier covered = () -> !observed("result").isEmpty();
+        BooleanSupplier covered =
+                () -> !observed("result").isEmpty() || observed("steps").equals("true");
         BooleanSupplier ready =
                 () -> offered.getAsBoolean() && observed("focus").equals(id);
         do {

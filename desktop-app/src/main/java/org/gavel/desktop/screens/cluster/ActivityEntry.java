@@ -46,7 +46,14 @@ record ActivityEntry(
 
     static ActivityEntry of(Kind kind, Story story) {
         Story.Summary summary = story.summary();
-        return of(story.atMs(), kind, "", summary.who(), summary.what(), summary.detail())
+        boolean hasSubject = !summary.who().isEmpty();
+        return of(
+                        story.atMs(),
+                        kind,
+                        hasSubject ? "" : summary.what(),
+                        summary.who(),
+                        hasSubject ? summary.what() : "",
+                        summary.detail())
                 .replaying(Optional.of(story));
     }
 

@@ -130,7 +130,9 @@ final class ActivityModel {
         });
         faults.forEach(fault -> entries.add(ActivityEntry.of(fault.atMs(), Kind.FAULT, fault.text(), "", "", "")));
         entries.sort(Comparator.comparingLong(ActivityEntry::atMs).reversed());
-        return withBids(entries, bids, stories).stream().limit(ENTRIES_MAX).toList();
+        return withBids(entries, stories.routine(bids), stories).stream()
+                .limit(ENTRIES_MAX)
+                .toList();
     }
 
     /** Bids in a row share a line, because they would otherwise push elections and crashes off the list. */

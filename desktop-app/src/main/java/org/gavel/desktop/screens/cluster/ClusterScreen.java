@@ -226,6 +226,7 @@ public final class ClusterScreen implements Screen {
                 steps = new StepPanel(desk, ring);
             }
             steps.hide();
+            ring.showBidders(wasStepping);
             side.showInFlight(wasStepping ? null : steps.side());
             ring.rest();
             fit();
@@ -317,6 +318,11 @@ public final class ClusterScreen implements Screen {
     private void openGuide() {
         desk.preferences().set(desk.preferences().get().withGuideHidden(false));
         guideInFront = true;
+        desk.past().expectNothing();
+        if (election.isRequested()) {
+            election.skip();
+            present(desk.view().get());
+        }
         draw();
         if (slot.shows(guide.node())) {
             // The guide's buttons can take the focus only once they have their skins.

@@ -49,13 +49,24 @@ record StoryLines(List<Story> stories, String auctionBesideRing) {
     List<ActivityEntry> entries() {
         List<ActivityEntry> entries = new ArrayList<>();
         of(StoryKind.NEW_FOLLOWER).forEach(story -> entries.add(ActivityEntry.of(Kind.FOLLOWER, story)));
-        // Under heavy loss every bid is sent again, so only the latest such bid gets a line.
-        last(of(StoryKind.BID).filter(story -> !story.summary().isRoutine()))
-                .ifPresent(story -> entries.add(ActivityEntry.of(Kind.BID, story)));
+        notableBid().ifPresent(story -> entries.add(ActivityEntry.of(Kind.BID, story)));
         addTogether(StoryKind.BIDDER_JOINS, " joined", entries);
         addTogether(StoryKind.BIDDER_LEAVES, " left", entries);
         addTogether(StoryKind.BIDDER_RETURNS, " reconnected", entries);
         return entries;
+    }
+
+    /** Returns the bids that have no line of their own. */
+    List<BidPanel.Bid> routine(List<BidPanel.Bid> bids) {
+        long entry = notableBid().map(story -> story.id().entry()).orElse(-1L);
+        return bids.stream().filter(bid -> bid.seq() != entry).toList();
+    }
+
+    /** Under heavy loss every bid is sent again, so only the latest unusual bid gets a line. */
+    private Optional<Story> notableBid() {
+        return last(of(StoryKind.BID)
+                .filter(story -> story.auctionId().equals(auctionBesideRing)
+                        && !story.summary().isRoutine()));
     }
 
     private void addTogether(StoryKind kind, String plural, List<ActivityEntry> entries) {

@@ -109,6 +109,7 @@ public final class RingPane extends Pane {
     private double fontPx = Preferences.FONT_PX;
     private boolean still;
     private boolean machines;
+    private boolean showsBidders = true;
     private Room room;
     private Seating seating;
     private boolean labelsStale;
@@ -162,6 +163,11 @@ public final class RingPane extends Pane {
     /** Names each node's machine beside it, if there are several machines. */
     public void showMachines() {
         machines = true;
+    }
+
+    /** Sets whether bidders stand beside the ring. A paused simulation draws the senders of its datagrams itself. */
+    public void showBidders(boolean shown) {
+        showsBidders = shown;
     }
 
     /** Draws this partition with the next view. */
@@ -314,7 +320,8 @@ public final class RingPane extends Pane {
         List<BidderLayer.Figure> clients = BidderFigures.of(view, focus.auctionId());
         // A story needs its clients. Otherwise they give way where the nodes' names would no longer fit.
         boolean hasBidders = !exchange.clients().isEmpty()
-                || !clients.isEmpty()
+                || showsBidders
+                        && !clients.isEmpty()
                         && split.isEmpty()
                         && getWidth() >= (readableWidthEm() + BidderLayer.WIDTH_EM) * fontPx;
         Room now = new Room(sides(split), getWidth(), getHeight(), fontPx, hasBidders);

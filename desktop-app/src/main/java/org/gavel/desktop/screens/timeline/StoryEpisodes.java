@@ -144,7 +144,11 @@ final class StoryEpisodes {
             if (home == null) {
                 addOwn(episodes, anchor);
             } else if (home.story() == null && home.election() == null) {
-                episodes.set(episodes.indexOf(home), home.telling(story.id(), phases(home.entries())));
+                // The headings of two groups that run at once would mix.
+                boolean isAlone = episodes.stream()
+                        .noneMatch(other -> other != home && from(other) <= to(home) && from(home) <= to(other));
+                episodes.set(
+                        episodes.indexOf(home), home.telling(story.id(), isAlone ? phases(home.entries()) : List.of()));
             }
         }
 
