@@ -208,6 +208,7 @@ final class Studio implements AutoCloseable {
     void followGuide(String step) {
         press(step);
         press("election-skip");
+        awaitTick();
     }
 
     /** Presses a button as soon as it is on show and enabled. */

@@ -1,10 +1,14 @@
 package org.gavel.desktop.screens.bidform;
 
+import java.util.List;
 import java.util.function.DoubleConsumer;
 import javafx.fxml.FXML;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
+import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
+import javafx.scene.layout.Priority;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.ui.Fxml;
@@ -74,7 +78,13 @@ public final class ItemSummary extends VBox {
 
     /** Puts a control beside the title. */
     public void addBesideTitle(Node control) {
-        ((Pane) picture.getParent()).getChildren().add(control);
+        List<Node> lines = ((Pane) title.getParent()).getChildren();
+        HBox line = new HBox();
+        lines.set(lines.indexOf(title), line);
+        line.getChildren().addAll(title, control);
+        line.setAlignment(Pos.CENTER_LEFT);
+        title.setMaxWidth(Double.MAX_VALUE);
+        HBox.setHgrow(title, Priority.ALWAYS);
     }
 
     /** Sets what a click on the picture does, if that is a photo. */

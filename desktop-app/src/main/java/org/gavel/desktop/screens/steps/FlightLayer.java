@@ -38,7 +38,7 @@ final class FlightLayer extends Group {
     /** A pill takes the first of these places along its arrow that is free. */
     private static final double[] PLACES = {0.5, 0.65, 0.35, 0.8, 0.2};
     /** If there is none, it moves aside by these multiples of its height. */
-    private static final double[] OFFSETS = {0, 0.6, -0.6, 1.2, -1.2, 2, -2};
+    private static final double[] OFFSETS = {0, 0.6, -0.6, 1.2, -1.2, 2, -2, 3, -3, 4, -4};
 
     private final RingPane ring;
     private final LongConsumer select;
