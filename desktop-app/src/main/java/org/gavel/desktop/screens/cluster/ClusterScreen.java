@@ -14,7 +14,7 @@ import org.gavel.desktop.feed.steps.StepReport;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.preferences.Preferences;
-import org.gavel.desktop.screens.election.ElectionPanel;
+import org.gavel.desktop.screens.election.StoryPanel;
 import org.gavel.desktop.screens.election.UserActivity;
 import org.gavel.desktop.screens.power.PowerPanel;
 import org.gavel.desktop.screens.ring.RingPane;
@@ -53,7 +53,7 @@ public final class ClusterScreen implements Screen {
     private final BidPanel bids;
     private Desk desk;
     private NodeActions actions;
-    private ElectionPanel election;
+    private StoryPanel election;
     private PowerPanel power;
     private Guide guide;
     private CheckDialog check;
@@ -102,7 +102,7 @@ public final class ClusterScreen implements Screen {
         desk = itsDesk;
         root = Fxml.load(this, "cluster.fxml");
         actions = new NodeActions(desk, uid -> guide.onKilled(uid));
-        election = ElectionPanel.forCluster(desk);
+        election = StoryPanel.forCluster(desk);
         desk.past().playIn(election);
         power = new PowerPanel(desk);
         guide = new Guide(desk, bids, actions);

@@ -7,7 +7,7 @@ import javafx.scene.layout.VBox;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.Tick;
-import org.gavel.desktop.screens.election.ElectionPanel;
+import org.gavel.desktop.screens.election.StoryPanel;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Visibility;
@@ -24,7 +24,7 @@ final class SidePanel extends VBox {
 
     private final Desk desk;
     private final BidPanel bids;
-    private final ElectionPanel election;
+    private final StoryPanel election;
     private final NodeActions actions;
     private final Node home;
 
@@ -44,7 +44,7 @@ final class SidePanel extends VBox {
      *
      * @param home receives the keyboard focus when the user closes the inspector
      */
-    SidePanel(Desk desk, BidPanel bids, ElectionPanel election, NodeActions actions, Node home) {
+    SidePanel(Desk desk, BidPanel bids, StoryPanel election, NodeActions actions, Node home) {
         this.desk = desk;
         this.bids = bids;
         this.election = election;

@@ -13,7 +13,7 @@ final class RecordingHold {
     private boolean stepsPlayed = true;
 
     /** Call this on every frame, after the player has taken in the view. */
-    void update(ReplayControls recording, ElectionPlayer player) {
+    void update(ReplayControls recording, StoryPlayer player) {
         ElectionScript script = player.current()
                 .filter(any -> !player.isRequested())
                 .map(Playback::script)

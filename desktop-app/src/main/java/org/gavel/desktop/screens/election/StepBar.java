@@ -20,7 +20,7 @@ import org.kordamp.ikonli.javafx.FontIcon;
 
 /** The card that shows the stages of a story, the current step's caption, and the player's controls. */
 final class StepBar {
-    private final ElectionPlayer player;
+    private final StoryPlayer player;
     private final Runnable redraw;
     private final Region root;
     private final List<StageMark> marks = new ArrayList<>();
@@ -59,7 +59,7 @@ final class StepBar {
      *
      * @param redraw shows the player's new position, so that no step is skipped between two frames
      */
-    StepBar(ElectionPlayer player, Runnable redraw) {
+    StepBar(StoryPlayer player, Runnable redraw) {
         this.player = player;
         this.redraw = redraw;
         root = Fxml.load(this, "step-bar.fxml");

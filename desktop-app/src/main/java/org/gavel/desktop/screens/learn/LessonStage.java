@@ -15,7 +15,7 @@ import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.model.story.Story;
 import org.gavel.desktop.model.story.StoryBook;
 import org.gavel.desktop.model.story.StoryKind;
-import org.gavel.desktop.screens.election.ElectionPanel;
+import org.gavel.desktop.screens.election.StoryPanel;
 import org.gavel.desktop.screens.learn.lesson.Diagram;
 import org.gavel.desktop.screens.learn.lesson.LessonAuction;
 import org.gavel.desktop.ui.BoardLine;
@@ -46,7 +46,7 @@ final class LessonStage extends BorderPane {
     private final Desk desk;
     private final LessonRing ring;
     private final BorderPane page;
-    private final ElectionPanel election;
+    private final StoryPanel election;
     private final DiagramCard diagram = new DiagramCard();
     private final StoryBook stories = new StoryBook();
     /** The join that has begun to play by itself, or null. */
@@ -59,7 +59,7 @@ final class LessonStage extends BorderPane {
         this.page = page;
         this.desk = desk;
         this.ring = ring;
-        election = ElectionPanel.forLesson(desk);
+        election = StoryPanel.forLesson(desk);
         setCenter(ring);
         setMinSize(0, 0);
         desk.letters().addListener((property, before, now) -> fit());

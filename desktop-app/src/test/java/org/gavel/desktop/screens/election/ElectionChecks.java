@@ -25,12 +25,12 @@ final class ElectionChecks {
     static final long BEHIND_MAX_MS = 40_000;
 
     private final SimulationTruth truth;
-    private final ElectionPlayer player;
+    private final StoryPlayer player;
     private final Consumer<String> complain;
     private final Set<Term> presented = new HashSet<>();
     private final Set<Long> timed = new HashSet<>();
 
-    ElectionChecks(SimulationTruth truth, ElectionPlayer player, Consumer<String> complain) {
+    ElectionChecks(SimulationTruth truth, StoryPlayer player, Consumer<String> complain) {
         this.truth = truth;
         this.player = player;
         this.complain = complain;
@@ -99,7 +99,7 @@ final class ElectionChecks {
         return !truth.ever(formerMs, nowMs, then -> then.running().isEmpty());
     }
 
-    private void checkCard(ElectionPlayer.Outcome outcome, Term term, ClusterView live) {
+    private void checkCard(StoryPlayer.Outcome outcome, Term term, ClusterView live) {
         ElectionScript script = outcome.script();
         Optional<Election> summary = live.elections().of(script);
         if (summary.isEmpty() && live.nowMs() - term.atMs() > FrameChecks.NOTICE_MS) {

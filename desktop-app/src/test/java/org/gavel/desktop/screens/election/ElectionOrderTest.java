@@ -170,7 +170,7 @@ class ElectionOrderTest {
     /** Checks each frame against what the earlier ones have shown. */
     private static final class Frames {
         private final long seed;
-        private final ElectionPlayer player;
+        private final StoryPlayer player;
         private final List<Uid> seats;
         private final Set<Uid> allowed = new HashSet<>(Set.of(Uid.NOBODY));
         private final int electionsBefore;

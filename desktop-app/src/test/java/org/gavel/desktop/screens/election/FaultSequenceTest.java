@@ -47,7 +47,7 @@ class FaultSequenceTest {
 
     private final List<String> history = new ArrayList<>();
     private long clockMs;
-    private final ElectionPlayer player = new ElectionPlayer(() -> clockMs);
+    private final StoryPlayer player = new StoryPlayer(() -> clockMs);
     private WatchedWorld watched;
     private World world;
     private SimulationTruth truth;

@@ -37,13 +37,13 @@ final class FrameChecks {
     private static final long DOUBT_MS = 1_000;
 
     private final SimulationTruth truth;
-    private final ElectionPlayer player;
+    private final StoryPlayer player;
     private final Consumer<String> complain;
     private final Map<Uid, Long> doubtedMs = new HashMap<>();
     private Playback seated;
     private List<Uid> seats;
 
-    FrameChecks(SimulationTruth truth, ElectionPlayer player, Consumer<String> complain) {
+    FrameChecks(SimulationTruth truth, StoryPlayer player, Consumer<String> complain) {
         this.truth = truth;
         this.player = player;
         this.complain = complain;

@@ -26,7 +26,7 @@ class OvertakenTest {
 
     private final WatchedWorld watched = new WatchedWorld(1);
     private final World world = watched.world();
-    private final ElectionPlayer player = new ElectionPlayer(world::nowMs);
+    private final StoryPlayer player = new StoryPlayer(world::nowMs);
     private ClusterView shown;
 
     @BeforeEach

@@ -27,7 +27,7 @@ class PastAndPresentTest {
     private static final int ROUNDS = 3;
 
     private long clockMs;
-    private final ElectionPlayer player = new ElectionPlayer(() -> clockMs);
+    private final StoryPlayer player = new StoryPlayer(() -> clockMs);
     private WatchedWorld watched;
     private World world;
     private SimulationTruth truth;

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PausedManagerTest {
     private long clockMs;
     private int replayedFrames;
-    private final ElectionPlayer player = new ElectionPlayer(() -> clockMs);
+    private final StoryPlayer player = new StoryPlayer(() -> clockMs);
 
     static LongStream seeds() {
         long first = Long.getLong("gavel.firstSeed", 1);

@@ -34,7 +34,7 @@ class ReplayedShutdownTest {
         try (SteppedCluster cluster = new SteppedCluster(3, 7)) {
             cluster.run(world -> world.startNode(new Uid(-1)));
             goToFirstStep(cluster);
-            ElectionPlayer player = cluster.player();
+            StoryPlayer player = cluster.player();
             assertThat(StepModel.of(player.current().orElseThrow(), player.latest(), false)
                             .stages()
                             .values())
@@ -67,7 +67,7 @@ class ReplayedShutdownTest {
             String id = cluster.startAuction("lamp");
             cluster.run(world -> fault.accept(world.active(id)));
             goToFirstStep(cluster);
-            ElectionPlayer player = cluster.player();
+            StoryPlayer player = cluster.player();
             return StepModel.of(player.current().orElseThrow(), player.latest(), false);
         }
     }

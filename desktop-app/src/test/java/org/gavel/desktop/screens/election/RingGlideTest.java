@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 class RingGlideTest {
     private final WatchedWorld watched = new WatchedWorld(1);
     private long clockMs;
-    private final ElectionPlayer player = new ElectionPlayer(() -> clockMs);
+    private final StoryPlayer player = new StoryPlayer(() -> clockMs);
 
     /** One frame of each step, then the first frame after the election. */
     private final List<ClusterView> steps = new ArrayList<>();

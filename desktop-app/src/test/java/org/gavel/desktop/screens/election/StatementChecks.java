@@ -17,10 +17,10 @@ final class StatementChecks {
     private static final long SETTLED_MS = 12_000;
 
     private final SimulationTruth truth;
-    private final ElectionPlayer player;
+    private final StoryPlayer player;
     private final Consumer<String> complain;
 
-    StatementChecks(SimulationTruth truth, ElectionPlayer player, Consumer<String> complain) {
+    StatementChecks(SimulationTruth truth, StoryPlayer player, Consumer<String> complain) {
         this.truth = truth;
         this.player = player;
         this.complain = complain;

@@ -26,7 +26,7 @@ final class SteppedCluster implements AutoCloseable {
     private final ClusterModel model = new ClusterModel();
     private long clockMs;
     private long frameMs = Pump.PERIOD_MS;
-    private final ElectionPlayer player = new ElectionPlayer(() -> clockMs);
+    private final StoryPlayer player = new StoryPlayer(() -> clockMs);
     private UnaryOperator<FeedFrame> channel = UnaryOperator.identity();
     private Consumer<ClusterView> check = view -> {};
     private ClusterView presented = ClusterView.EMPTY;
@@ -125,7 +125,7 @@ final class SteppedCluster implements AutoCloseable {
         check = newCheck;
     }
 
-    ElectionPlayer player() {
+    StoryPlayer player() {
         return player;
     }
 

@@ -57,7 +57,7 @@ class TokenWayTest {
         }
         watched.run(4_000, tick -> {});
         world.newClient("sela").start("lamp", 600_000);
-        ElectionPlayer player = new ElectionPlayer(world::nowMs);
+        StoryPlayer player = new StoryPlayer(world::nowMs);
         watched.run(6_000, tick -> player.present(tick.view()));
         player.skipAll();
         NodeView spare = watched.view().nodes().stream()

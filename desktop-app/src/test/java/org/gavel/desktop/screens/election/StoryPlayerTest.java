@@ -39,9 +39,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("ci")
-class ElectionPlayerTest {
+class StoryPlayerTest {
     private final SteppedCluster cluster = new SteppedCluster(3, 7);
-    private final ElectionPlayer player = cluster.player();
+    private final StoryPlayer player = cluster.player();
     private final String auctionId = cluster.startAuction("lamp");
 
     @AfterEach
@@ -249,7 +249,7 @@ class ElectionPlayerTest {
         player.inRecording(true);
         killAuctioneer();
         awaitFinishedScript();
-        cluster.run(world -> world.run(ElectionPlayer.JUMP_MS));
+        cluster.run(world -> world.run(StoryPlayer.JUMP_MS));
         cluster.frame();
         assertThat(player.current()).isEmpty();
         assertThat(player.outcome()).isEmpty();

@@ -24,7 +24,7 @@ import org.gavel.protocol.identity.Uid;
  * the cluster and the bidding continue at their own pace. It runs on its own clock, so that it continues while a
  * simulation is paused. It knows no control.
  */
-final class ElectionPlayer {
+final class StoryPlayer {
     /** With more elections than this to be shown, the oldest that wait are skipped, so that the ring keeps up. */
     static final int QUEUE_MAX = 3;
     /** An election that ended this long before the ring came on show gets only its result card. */
@@ -89,7 +89,7 @@ final class ElectionPlayer {
      */
     record Outcome(ElectionScript script, ClusterView view) {}
 
-    ElectionPlayer(LongSupplier clockMs) {
+    StoryPlayer(LongSupplier clockMs) {
         this.clockMs = clockMs;
         lastMs = clockMs.getAsLong();
     }

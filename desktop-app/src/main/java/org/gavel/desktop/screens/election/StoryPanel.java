@@ -22,7 +22,7 @@ import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.Visibility;
 
 /** Presents the stories of one ring: the step bar, and an election's Tokens card and result card. */
-public final class ElectionPanel implements Replays.Theatre {
+public final class StoryPanel implements Replays.Theatre {
     private static final PseudoClass COMPACT = PseudoClass.getPseudoClass("compact");
     /** Below this width, in font sizes, buttons lose their labels. */
     private static final double COMPACT_BELOW_EM = 64;
@@ -34,7 +34,7 @@ public final class ElectionPanel implements Replays.Theatre {
 
     private final Desk desk;
     private final boolean inLesson;
-    private final ElectionPlayer player;
+    private final StoryPlayer player;
     private final RecordingHold hold = new RecordingHold();
     private final StackPane slot = new StackPane();
     private final StackPane side = new StackPane();
@@ -49,9 +49,9 @@ public final class ElectionPanel implements Replays.Theatre {
     private ClusterView lastFrame;
     private double fontPx = Preferences.FONT_PX;
 
-    private ElectionPanel(Desk desk, boolean inLesson) {
+    private StoryPanel(Desk desk, boolean inLesson) {
         this.desk = desk;
-        player = new ElectionPlayer(desk.clock()::elapsedMs);
+        player = new StoryPlayer(desk.clock()::elapsedMs);
         this.inLesson = inLesson;
         slot.setMinSize(0, 0);
         side.setMinSize(0, 0);
@@ -59,13 +59,13 @@ public final class ElectionPanel implements Replays.Theatre {
     }
 
     /** Creates the panel of the Cluster screen, live or in a replay. */
-    public static ElectionPanel forCluster(Desk desk) {
-        return new ElectionPanel(desk, false);
+    public static StoryPanel forCluster(Desk desk) {
+        return new StoryPanel(desk, false);
     }
 
     /** Creates the panel of a lesson. */
-    public static ElectionPanel forLesson(Desk desk) {
-        return new ElectionPanel(desk, true);
+    public static StoryPanel forLesson(Desk desk) {
+        return new StoryPanel(desk, true);
     }
 
     /** Returns the view as it is presented. Call this with every tick while the ring is on show. */
@@ -148,7 +148,7 @@ public final class ElectionPanel implements Replays.Theatre {
         if (!inLesson) {
             tokens.offerLessons(() -> desk.open(ScreenId.LEARN));
         }
-        String stylesheet = ElectionPanel.class.getResource("election.css").toExternalForm();
+        String stylesheet = StoryPanel.class.getResource("election.css").toExternalForm();
         slot.getStylesheets().add(stylesheet);
         side.getStylesheets().add(stylesheet);
         slot.getChildren().addAll(steps.root(), result.root());
@@ -252,7 +252,7 @@ public final class ElectionPanel implements Replays.Theatre {
     public boolean isWithoutFailure() {
         return player.current()
                 .map(Playback::script)
-                .or(() -> player.outcome().map(ElectionPlayer.Outcome::script))
+                .or(() -> player.outcome().map(StoryPlayer.Outcome::script))
                 .filter(ElectionScript::isFinished)
                 .filter(script -> !script.cause().isFailure())
                 .isPresent();
@@ -279,7 +279,7 @@ public final class ElectionPanel implements Replays.Theatre {
 
     /** Returns the result in one line, after that of this auction if the same fault hit both. It may be empty. */
     public String summary(String auctionId) {
-        return player.outcome().map(ElectionPlayer.Outcome::script).stream()
+        return player.outcome().map(StoryPlayer.Outcome::script).stream()
                 .flatMap(last -> Stream.concat(alongside(last, auctionId).stream(), Stream.of(last)))
                 .map(script -> ResultModel.sentence(script, player.latest(), item(script)))
                 .collect(Collectors.joining(" "));
