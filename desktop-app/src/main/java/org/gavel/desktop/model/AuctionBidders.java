@@ -47,7 +47,22 @@ public record AuctionBidders(Uid auctioneer, List<Row> rows, int crowd) {
             List<Long> resent,
             List<Long> heldBack,
             List<Long> arrivedEarly,
-            Uid bidder) {}
+            Uid bidder) {
+        Row upTo(long index) {
+            return new Row(
+                    uid,
+                    name,
+                    isOwn,
+                    phones,
+                    Math.min(acknowledged, index),
+                    part,
+                    resends,
+                    resent,
+                    heldBack,
+                    arrivedEarly,
+                    bidder);
+        }
+    }
 
     public AuctionBidders {
         rows = List.copyOf(rows);
@@ -59,7 +74,18 @@ public record AuctionBidders(Uid auctioneer, List<Row> rows, int crowd) {
                 .flatMap(group -> view.node(group.active()))
                 .flatMap(node ->
                         of(node.uid(), node.statusIn(auctionId), view.market().own()))
-                .orElse(NONE);
+                .orElse(NONE)
+                .before(view.elections().scene().exchange().entryOnItsWay());
+    }
+
+    /** Takes back the acknowledgements from this entry on, for a step of a story. With 0, it changes nothing. */
+    private AuctionBidders before(long entry) {
+        return entry == 0
+                ? this
+                : new AuctionBidders(
+                        auctioneer,
+                        rows.stream().map(row -> row.upTo(entry - 1)).toList(),
+                        crowd);
     }
 
     /**

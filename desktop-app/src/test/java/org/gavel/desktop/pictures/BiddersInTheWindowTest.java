@@ -6,12 +6,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javafx.scene.Scene;
+import javafx.scene.control.Label;
 import org.gavel.desktop.export.PngFile;
 import org.gavel.desktop.model.AuctionBidders;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.screens.cluster.ClusterIds;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.ScreenId;
+import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.faults.FaultPlans;
 import org.junit.jupiter.api.AfterEach;
@@ -76,6 +78,16 @@ class BiddersInTheWindowTest {
             studio.watch(300);
         }
         look("gap");
+        assertThat(TestWindow.call(() -> {
+                    Label cell = studio.app().scene().getRoot().lookupAll(".diagram-cell").stream()
+                            .filter(node -> node.getOnMouseEntered() != null && Visibility.isVisible(node))
+                            .map(Label.class::cast)
+                            .findFirst()
+                            .orElseThrow();
+                    cell.getOnMouseEntered().handle(null);
+                    return cell.getTooltip().getText();
+                }))
+                .startsWith("Entry ");
 
         studio.passUntil(
                 "everybody has every entry",

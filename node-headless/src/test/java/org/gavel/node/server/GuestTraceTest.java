@@ -21,6 +21,7 @@ class GuestTraceTest {
         cluster.net.traces(events::add);
         cluster.net.traceMessages();
         WebModel web = evening.webNode();
+        evening.webNode(); // No phone bids through this one, so it is in no event and has no row.
         for (String name : List.of("Ada", "Ben")) {
             cluster.run(1_000);
             evening.bid(web, evening.checkIn(web, name), "1", 20_00, name);

@@ -43,7 +43,7 @@ public enum Stage {
     VOTE("Vote"),
 
     SEARCH("Search"),
-    REPEAT("Repeated bid"),
+    REPEAT("Repetition"),
 
     CLOSE("Close"),
     NOTICE("Notice"),

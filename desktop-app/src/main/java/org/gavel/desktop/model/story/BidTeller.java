@@ -67,7 +67,7 @@ final class BidTeller implements Teller {
         draft.show(entry.afterCommit());
         draft.step(
                 Stage.COMMIT,
-                "Entry " + index + " is committed, and the bid is " + outcome,
+                "Entry " + index + " is committed, and the bid is " + outcome + answeredBy(committed, bidder),
                 rival.map(first -> "An equal bid of " + PlainText.line(first.peerName()) + " came first, as entry "
                                 + first.entry().index() + ". Every replica decides the same.")
                         .orElse(
@@ -92,6 +92,20 @@ final class BidTeller implements Teller {
                                         + Draft.list(repaired.stream(), "participants"),
                         repaired.isEmpty()));
         return draft.finish(StoryKind.BID, submitted.peer(), summary);
+    }
+
+    /** An accepted bid does not lead if another bidder's maximum has answered it in the same entry. */
+    private static String answeredBy(TraceEvent committed, String bidder) {
+        TracedCommit commit = TracedCommit.of(committed);
+        String leader = commit.highBid() == null
+                ? bidder
+                : PlainText.line(commit.highBid().name());
+        return commit.bid().accepted()
+                        && commit.highBid() != null
+                        && commit.highBid().priceCents() > commit.bid().amountCents()
+                        && !leader.equals(bidder)
+                ? ", but " + leader + " outbids it at once"
+                : "";
     }
 
     /** Returns the arrival of an accepted bid of the same amount, if it is the bid just before this rejected one. */

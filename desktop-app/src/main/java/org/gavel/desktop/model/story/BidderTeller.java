@@ -98,17 +98,17 @@ final class BidderTeller implements Teller {
                 .toList();
         draft.step(
                 Stage.REPEAT,
-                name + " repeats a bid that was never answered, and it counts once",
+                name + " repeats a command that was never answered, and it counts once",
                 "The log already has a command with this number from this client, so it gets no second entry.",
                 repeated,
-                event -> Transfer.Kind.COMMAND.between(event.peer(), auctioneer).labelled("Bid again"));
+                event -> Transfer.Kind.COMMAND.between(event.peer(), auctioneer).labelled("Again"));
         return draft.finish(
                 StoryKind.BIDDER_RETURNS,
                 attached.peer(),
                 new Story.Summary(
                         name,
                         isNew ? " found the new auctioneer" : " is back",
-                        caughtUp + (repeated.isEmpty() ? "" : "; a repeated bid counted once"),
+                        caughtUp + (repeated.isEmpty() ? "" : "; a repeated command counted once"),
                         false));
     }
 

@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
+import org.gavel.desktop.model.Role;
 import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.model.election.Step;
@@ -135,7 +136,8 @@ final class Draft {
     }
 
     /**
-     * Adds the steps of an election as one stage. They are drawn on the present picture, until the winner serves.
+     * Adds the steps of an election as one stage. They are drawn on the present picture, until the winner serves. A
+     * former leader has stepped down in them.
      *
      * @param decided the picture of its last step
      */
@@ -156,7 +158,7 @@ final class Draft {
                     : changed(
                             picture,
                             node -> node.with(
-                                    node.role(),
+                                    node.uid().equals(included.account().former()) ? Role.IDLE : node.role(),
                                     node.auctionId(),
                                     node.health(),
                                     step.cast().candidates().contains(node.uid())));

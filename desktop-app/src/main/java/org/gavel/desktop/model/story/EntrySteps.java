@@ -5,12 +5,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.gavel.desktop.model.AuctionBidders;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Sentences;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.model.election.Transfer;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.TracedCommit;
+import org.gavel.protocol.monitor.TracedDelivery;
 import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
@@ -99,7 +101,7 @@ final class EntrySteps {
         return Draft.list(events.stream().map(event -> draft.name(event.peer())), "followers");
     }
 
-    /** Adds the entry's multicast and its resends, and returns the participants that needed one. */
+    /** Adds the entry's multicast and its resends, and returns the participants that a loss has hit. */
     List<String> multicast(Stage stage, String why) {
         List<TraceEvent> sent = Draft.once(own(index, TraceKind.DELIVERED_SENT), TraceEvent::peer);
         List<TraceEvent> resends =
@@ -122,11 +124,31 @@ final class EntrySteps {
                             + (resends.isEmpty() && left > next.size()
                                     ? ", and then " + Plurals.count(left - next.size(), "more time")
                                     : ""),
-                    "The entry or its acknowledgement was lost. A bidder holds later entries back until it has this one.",
+                    (isLost(next) ? "The datagram was lost." : "The entry or its acknowledgement is lost or late.")
+                            + " A bidder holds later entries back until it has this one.",
                     next,
                     event -> delivery(event, resends));
         }
-        return repaired.stream().map(draft::client).toList();
+        // A busy computer often answers a moment too late, which costs one resend and is not worth a line.
+        return repaired.stream()
+                .filter(event ->
+                        isLost(List.of(event)) || attempts(event.peer()).count() > 2)
+                .map(draft::client)
+                .distinct()
+                .toList();
+    }
+
+    private Stream<TraceEvent> attempts(Uid client) {
+        return Stream.concat(own(index, TraceKind.DELIVERED_SENT), own(index, TraceKind.DELIVERED_REPAIRED))
+                .filter(event -> event.peer().equals(client));
+    }
+
+    /** Returns whether the auctioneer knows that it has lost the datagram before each of these resends. */
+    private boolean isLost(List<TraceEvent> resends) {
+        return resends.stream().allMatch(resend -> attempts(resend.peer())
+                .map(TracedDelivery::of)
+                .anyMatch(earlier -> earlier.lost()
+                        && earlier.attempt() == TracedDelivery.of(resend).attempt() - 1));
     }
 
     private Transfer delivery(TraceEvent event, List<TraceEvent> laterResends) {
@@ -140,6 +162,11 @@ final class EntrySteps {
     /** Adds the participants' acknowledgements. */
     void deliver(Stage stage) {
         List<TraceEvent> acknowledged = Draft.once(own(index, TraceKind.DELIVERY_ACKNOWLEDGED), TraceEvent::peer);
+        acknowledged.stream()
+                .filter(any -> stage == Stage.DELIVER)
+                .mapToLong(TraceEvent::atMs)
+                .max()
+                .ifPresent(lastMs -> draft.show(draft.views.after(lastMs, this::isAcknowledgedIn)));
         acknowledged.forEach(event -> draft.note(event.peer(), "has " + index));
         draft.step(
                 stage,
@@ -148,6 +175,11 @@ final class EntrySteps {
                 "Each delivers the entries once and in the order of their numbers, so all see the same auction.",
                 acknowledged,
                 event -> Transfer.Kind.ACKNOWLEDGEMENT.between(event.peer(), auctioneer));
+    }
+
+    private boolean isAcknowledgedIn(ClusterView view) {
+        return AuctionBidders.of(view, draft.auction.auctionId()).rows().stream()
+                .allMatch(row -> row.acknowledged() >= index);
     }
 
     private String participants(List<TraceEvent> events) {

@@ -16,6 +16,12 @@ import org.gavel.protocol.trace.TraceKind;
 
 /** Tells why an auction has needed a new follower, and how an idle node has become it. */
 final class FollowerTeller implements Teller {
+    /** The auctioneer learns of an assigned node within this time, even if it has to ask again. */
+    static final long ASSIGNED_MS = 6_000;
+
+    /** Every node has sent a status within this time. */
+    private static final long STATUS_MS = 2_000;
+
     @Override
     public boolean isAnchor(TraceEvent event) {
         return event.is(TraceKind.CAUGHT_UP) && event.group() != Links.RING_GROUP;
@@ -43,7 +49,11 @@ final class FollowerTeller implements Teller {
         List<TraceEvent> assigned = last(draft.evidence
                 .inGroup(caughtUp, TraceKind.ASSIGNED)
                 .filter(event -> event.node().equals(node) && event.logicalTime() < caughtUp.logicalTime())
-                .filter(event -> !event.subject().isNobody()));
+                .filter(event -> !event.subject().isNobody() && learner.atMs() - event.atMs() <= ASSIGNED_MS));
+        if (assigned.isEmpty()) {
+            // A new auctioneer also brings the spare up to date, which has been a follower all along.
+            return Optional.empty();
+        }
         long chosenMs = assigned.stream().mapToLong(TraceEvent::atMs).reduce(learner.atMs(), Math::min);
         ClusterView caughtUpView = draft.views.after(caughtUp.atMs(), view -> true);
         // The failure may lie after the last view of the old voters, so the nodes are taken from the later one.
@@ -73,7 +83,7 @@ final class FollowerTeller implements Teller {
         draft.step(
                 Stage.CATCH_UP,
                 name + " has stored every entry",
-                "It could now take over without losing a bid.",
+                "It can now become a voter.",
                 List.of(caughtUp),
                 event -> Transfer.Kind.STORED.between(node, auctioneer));
         draft.note(node, "");
@@ -142,11 +152,18 @@ final class FollowerTeller implements Teller {
                 .findFirst()
                 .orElse(null);
         if (granted == null) {
+            List<TraceEvent> own = last(draft.evidence
+                    .inGroup(caughtUp, AuctionTraceKind.VOTE_GRANTED)
+                    .filter(follows.and(event -> event.peer().equals(event.node()))));
+            draft.show(draft.views.after(caughtUp.atMs() + STATUS_MS, view -> true));
             draft.step(
                     Stage.VOTE,
-                    name + " follows, so far without a vote",
-                    "An auction has three voters, on different machines if it can. Its fourth node is a spare.",
-                    List.of(caughtUp));
+                    name
+                            + (own.isEmpty()
+                                    ? " follows, so far without a vote"
+                                    : " stays a spare, and the auctioneer takes the free vote"),
+                    "An auction has three voters, and prefers three on different machines. Its fourth node is a spare.",
+                    own.isEmpty() ? List.of(caughtUp) : own);
             return;
         }
         String instead = draft.evidence
@@ -156,7 +173,7 @@ final class FollowerTeller implements Teller {
                         + (event.peer().equals(event.node()) ? "the auctioneer" : draft.name(event.peer())))
                 .findFirst()
                 .orElse("");
-        draft.show(draft.views.after(granted.atMs(), view -> true));
+        draft.show(draft.views.after(granted.atMs() + STATUS_MS, view -> true));
         draft.step(
                 Stage.VOTE,
                 "Entry " + granted.entry().index() + " makes " + name + " a voter" + instead,

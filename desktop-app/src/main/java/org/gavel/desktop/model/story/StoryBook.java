@@ -83,11 +83,11 @@ public final class StoryBook {
         }
         learnAuctions(views.latest());
         for (Page page : open) {
+            page.isOpen = nowMs - page.anchor.atMs() < page.teller.openMs();
             Draft.AuctionName auction = auctions.getOrDefault(page.anchor.group(), Draft.AuctionName.UNKNOWN);
             page.story = page.teller
                     .tell(new Draft(page.anchor, evidence, views, auction))
                     .orElse(page.story);
-            page.isOpen = nowMs - page.anchor.atMs() < page.teller.openMs();
         }
         stories = pages().map(page -> page.story)
                 .filter(Objects::nonNull)

@@ -115,7 +115,7 @@ record DeliveriesModel(List<Long> indexes, List<Row> rows, String note) {
     private static String name(AuctionBidders.Row client) {
         String name = PlainText.line(client.name());
         return switch (client.part()) {
-            case WEB_NODE -> client.phones() == 0 ? "Web node" : Plurals.count(client.phones(), "phone");
+            case WEB_NODE -> Plurals.count(client.phones(), "phone");
             case BIDDER -> client.isOwn() ? name + " (you)" : name;
             case WATCHER -> name + (client.isOwn() ? " (you, watching)" : " (watching)");
         };

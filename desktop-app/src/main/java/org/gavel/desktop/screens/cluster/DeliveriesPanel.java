@@ -139,6 +139,7 @@ final class DeliveriesPanel extends VBox {
         label.setGraphic(cell.isResent() ? new FontIcon(Feather.REPEAT) : null);
         label.setAccessibleText(cell.tooltip());
         // A tooltip is a window, so it is created only for a cell that the pointer visits.
+        label.tooltipProperty().unbind();
         label.setOnMouseEntered(event -> label.setTooltip(new Tooltip(cell.tooltip())));
         return label;
     }

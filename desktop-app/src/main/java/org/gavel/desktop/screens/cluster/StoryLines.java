@@ -26,6 +26,9 @@ record StoryLines(List<Story> stories, String auctionBesideRing) {
     /** Bidders that return within this time of each other share a line, as they do after a failover. */
     private static final long TOGETHER_MS = 3_000;
 
+    /** Under heavy loss every bid is sent again, so only the latest unusual bids get lines of their own. */
+    private static final int NOTABLE_BIDS_MAX = 4;
+
     Optional<Story> joining(Uid node, long atMs) {
         return of(StoryKind.NODE_JOINS)
                 .filter(story -> story.id().subject().equals(node) && Math.abs(story.atMs() - atMs) <= SAME_JOIN_MS)
@@ -49,7 +52,7 @@ record StoryLines(List<Story> stories, String auctionBesideRing) {
     List<ActivityEntry> entries() {
         List<ActivityEntry> entries = new ArrayList<>();
         of(StoryKind.NEW_FOLLOWER).forEach(story -> entries.add(ActivityEntry.of(Kind.FOLLOWER, story)));
-        notableBid().ifPresent(story -> entries.add(ActivityEntry.of(Kind.BID, story)));
+        notableBids().forEach(story -> entries.add(ActivityEntry.of(Kind.BID, story)));
         addTogether(StoryKind.BIDDER_JOINS, " joined", entries);
         addTogether(StoryKind.BIDDER_LEAVES, " left", entries);
         addTogether(StoryKind.BIDDER_RETURNS, " reconnected", entries);
@@ -58,15 +61,17 @@ record StoryLines(List<Story> stories, String auctionBesideRing) {
 
     /** Returns the bids that have no line of their own. */
     List<BidPanel.Bid> routine(List<BidPanel.Bid> bids) {
-        long entry = notableBid().map(story -> story.id().entry()).orElse(-1L);
-        return bids.stream().filter(bid -> bid.seq() != entry).toList();
+        List<Long> notable =
+                notableBids().stream().map(story -> story.id().entry()).toList();
+        return bids.stream().filter(bid -> !notable.contains(bid.seq())).toList();
     }
 
-    /** Under heavy loss every bid is sent again, so only the latest unusual bid gets a line. */
-    private Optional<Story> notableBid() {
-        return last(of(StoryKind.BID)
+    private List<Story> notableBids() {
+        List<Story> all = of(StoryKind.BID)
                 .filter(story -> story.auctionId().equals(auctionBesideRing)
-                        && !story.summary().isRoutine()));
+                        && !story.summary().isRoutine())
+                .toList();
+        return all.subList(Math.max(0, all.size() - NOTABLE_BIDS_MAX), all.size());
     }
 
     private void addTogether(StoryKind kind, String plural, List<ActivityEntry> entries) {

@@ -7,12 +7,18 @@ import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.model.election.ElectionScene;
 import org.gavel.desktop.model.election.ElectionsView;
 import org.gavel.desktop.model.election.Exchange;
+import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.model.story.Story;
 import org.gavel.protocol.identity.Uid;
 
 /** Turns a step of a story into the view that the ring draws. */
 final class StoryProjection {
     private StoryProjection() {}
+
+    /** An entry is committed and delivered between two statuses, so a picture that has it runs ahead of these steps. */
+    private static boolean isBeforeDelivery(StepCursor<Story> position) {
+        return position.step().stage() == Stage.COMMIT || position.step().stage() == Stage.MULTICAST;
+    }
 
     /** @param motion how much of the step's motion is done, from 0 to 1 */
     static ClusterView at(StepCursor<Story> position, double motion) {
@@ -29,7 +35,12 @@ final class StoryProjection {
                 Uid.NOBODY,
                 true,
                 Set.of(),
-                new Exchange(story.clients(), frame.outsiders(), frame.transfers(), motion));
+                new Exchange(
+                        story.clients(),
+                        frame.outsiders(),
+                        frame.transfers(),
+                        isBeforeDelivery(position) ? story.id().entry() : 0,
+                        motion));
         return view.with(
                         Projection.seated(view, seats),
                         new ElectionsView(view.elections().all(), List.of(), scene))

@@ -34,7 +34,7 @@ final class BidderFigures {
         }
         Stream<Figure> crowd = reported.crowd() == 0
                 ? Stream.empty()
-                : Stream.of(new Figure(Uid.NOBODY, reported.crowd() + " more", "clients"));
+                : Stream.of(new Figure(Uid.NOBODY, Plurals.count(reported.crowd(), "more client"), ""));
         return Stream.concat(
                         reported.rows().stream()
                                 .filter(row -> row.part() == DeliveryReport.Part.BIDDER || row.phones() > 0)
@@ -54,7 +54,7 @@ final class BidderFigures {
             return "holds " + row.heldBack().get(0) + " back";
         }
         if (row.phones() > 0) {
-            return "through " + PlainText.line(row.name());
+            return "through a web node";
         }
         return row.acknowledged() == 0 ? "" : "has " + row.acknowledged();
     }

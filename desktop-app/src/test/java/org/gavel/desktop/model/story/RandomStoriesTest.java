@@ -22,6 +22,7 @@ import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,10 +104,18 @@ class RandomStoriesTest {
                 .extracting(Story.Id::kind)
                 .contains(StoryKind.NODE_JOINS, StoryKind.AUCTION_STARTS, StoryKind.AUCTION_ENDS);
         assertThat(events)
-                .filteredOn(new FollowerTeller()::isAnchor)
+                .filteredOn(event -> new FollowerTeller().isAnchor(event) && wasJustAssigned(event))
                 .as("each new follower has its story")
                 .allMatch(event -> stories.keySet().stream()
                         .anyMatch(id -> id.reporter().equals(event.node()) && id.logicalTime() == event.logicalTime()));
+    }
+
+    private boolean wasJustAssigned(TraceEvent caughtUp) {
+        return events.stream()
+                .anyMatch(event -> event.is(TraceKind.ASSIGNED)
+                        && event.node().equals(caughtUp.peer())
+                        && event.atMs() <= caughtUp.atMs()
+                        && caughtUp.atMs() - event.atMs() <= FollowerTeller.ASSIGNED_MS);
     }
 
     private void startNode() {

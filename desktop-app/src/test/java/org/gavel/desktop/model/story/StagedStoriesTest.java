@@ -100,6 +100,34 @@ class StagedStoriesTest {
     }
 
     @Test
+    void shouldNotCallTheSpareNewAfterAFailover() {
+        start("a", "b", "c", "a", "b", "c", "a");
+        run(20_000);
+        long beforeMs = watched.view().nowMs();
+        List<Uid> followers =
+                world.followers(LAMP).stream().map(SimulatedNode::uid).toList();
+        world.active(LAMP).kill();
+        run(8_000);
+
+        assertThat(book.all())
+                .filteredOn(story -> story.kind() == StoryKind.NEW_FOLLOWER && story.atMs() > beforeMs)
+                .extracting(story -> story.id().subject())
+                .isNotEmpty()
+                .doesNotContainAnyElementsOf(followers);
+    }
+
+    @Test
+    void shouldSayThatAMaximumOutbidsABidAtOnce() {
+        start("a", "b", "c", "d", "e");
+        world.newClient("Anna").say(LAMP, SaleWord.maximum("", 987_00, 0));
+        run(3_000);
+        ben.bid(LAMP, 100_00);
+        run(3_000);
+
+        assertThat(captions(last(StoryKind.BID))).anyMatch(text -> text.endsWith("but Anna outbids it at once"));
+    }
+
+    @Test
     void shouldNameNoAmountOfAMaximum() {
         start("a", "b", "c", "d", "e");
         world.newClient("Anna").say(LAMP, SaleWord.maximum("", 987_00, 0));

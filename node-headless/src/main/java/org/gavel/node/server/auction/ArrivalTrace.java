@@ -1,6 +1,5 @@
 package org.gavel.node.server.auction;
 
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
@@ -15,13 +14,12 @@ final class ArrivalTrace {
 
     private final NodeContext context;
     private final AuctionReplica replica;
-    private final IntSupplier attached;
+    private final AttachedClients clients;
 
-    /** @param attached supplies the number of attached clients */
-    ArrivalTrace(NodeContext context, AuctionReplica replica, IntSupplier attached) {
+    ArrivalTrace(NodeContext context, AuctionReplica replica, AttachedClients clients) {
         this.context = context;
         this.replica = replica;
-        this.attached = attached;
+        this.clients = clients;
     }
 
     void onLookupAnswered(NodeRef client) {
@@ -53,7 +51,7 @@ final class ArrivalTrace {
     }
 
     private void trace(Supplier<StepTrace> step) {
-        if (attached.getAsInt() <= CLIENTS_MAX) {
+        if (context.host().tracingMessages() && !clients.showsMoreThan(CLIENTS_MAX)) {
             context.trace(step);
         }
     }

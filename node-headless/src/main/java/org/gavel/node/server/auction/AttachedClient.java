@@ -55,6 +55,11 @@ final class AttachedClient implements SendObserver {
         return request.isRelay();
     }
 
+    /** Every node of a lab may serve the page. Those without a bidding phone would crowd the people out. */
+    boolean isWorthShowing() {
+        return !isWebNode() || !guests.isEmpty();
+    }
+
     /** Returns the name under which people know the client. An app may have attached before its user gave a name. */
     String name() {
         if (isWebNode()) {

@@ -88,13 +88,22 @@ final class AttachedClients {
     }
 
     private boolean isCrowd() {
-        return attached.size() > DeliveryReport.CLIENTS_MAX;
+        return showsMoreThan(DeliveryReport.CLIENTS_MAX);
+    }
+
+    boolean showsMoreThan(int count) {
+        return attached.values().stream()
+                .filter(AttachedClient::isWorthShowing)
+                .skip(count)
+                .findAny()
+                .isPresent();
     }
 
     /** Describes a few of the clients that respond. Web nodes and bidders come before those who only watch. */
     DeliveryReport report() {
-        List<AttachedClient> responding =
-                attached.values().stream().filter(this::responds).toList();
+        List<AttachedClient> responding = attached.values().stream()
+                .filter(client -> client.isWorthShowing() && responds(client))
+                .toList();
         Set<AttachedClient> chosen = responding.stream()
                 .sorted(Comparator.comparing(AttachedClient::part))
                 .limit(DeliveryReport.CLIENTS_MAX)

@@ -77,7 +77,7 @@ public final class Auctioneer {
         closer = new AuctionCloser(context, replica, commands);
         reports = new ManagerReports(context, node, replica, roster, replacement);
         trace = new BidTrace(context, replica, clients::find);
-        arrivals = new ArrivalTrace(context, replica, clients::participants);
+        arrivals = new ArrivalTrace(context, replica, clients);
         access = new AccessControl(context, replica.machine(), node);
         blockedMaximums = new BlockedMaximums(replica, node::lastKnownRingState);
         ledgerCopy = new LedgerCopy(replica, directory, node::ringState);
@@ -174,7 +174,7 @@ public final class Auctioneer {
 
     private void onAttach(NodeRef client, AuctionMessage.Attach attach) {
         clients.onAttach(client, attach, this::pausedNotice);
-        if (clients.find(client.peer()) != null) {
+        if (!attach.isRelay() && clients.contains(client.peer())) {
             arrivals.onAttached(clients.find(client.peer()), attach.fromIndex());
         }
     }

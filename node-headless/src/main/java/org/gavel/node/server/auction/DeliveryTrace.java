@@ -96,6 +96,7 @@ final class DeliveryTrace {
     private boolean isTraced(AttachedClient client, long index) {
         boolean isKept = index >= log.firstIndex() && index <= log.lastIndex();
         return isKept
+                && client.isWorthShowing()
                 && (!isCrowd.getAsBoolean()
                         || client.isWebNode()
                         || log.entry(index).client().equals(client.bidder()))

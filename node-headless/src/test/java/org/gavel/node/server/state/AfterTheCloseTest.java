@@ -64,7 +64,10 @@ class AfterTheCloseTest {
         PaperBids bids = paper(seenBy(SaleOnPaper.CLERK, sold(RuleSet.CURRENT, "")));
 
         assertThat(bids.lines().get(0).sentence()).endsWith("the maximum of paddle 7, who now pays 155.00");
-        assertThat(bids.assess(AmountNotation.TERMINAL).doubts()).isEmpty();
+        assertThat(bids.assess(AmountNotation.TERMINAL).doubts())
+                .as("only the paper's paddle, which has never bid, is in doubt")
+                .extracting(Doubt::kind)
+                .containsExactly(DoubtKind.UNKNOWN_PADDLE);
     }
 
     @Test
