@@ -142,7 +142,7 @@ final class ActivityModel {
         int next = 0;
         for (ActivityEntry other : others) {
             int first = next;
-            while (next < bids.size() && bids.get(next).atMs() >= other.atMs()) {
+            while (next < bids.size() && isAfter(bids.get(next), other)) {
                 next++;
             }
             addBids(entries, bids, first, next, stories);
@@ -150,6 +150,14 @@ final class ActivityModel {
         }
         addBids(entries, bids, next, bids.size(), stories);
         return entries;
+    }
+
+    /** A first bid travels with its bidder's join, and the two are dated by different clocks. */
+    private static boolean isAfter(BidPanel.Bid bid, ActivityEntry other) {
+        return bid.atMs() >= other.atMs()
+                || other.story() != null
+                        && other.story().kind() == StoryKind.BIDDER_JOINS
+                        && bid.seq() == other.story().entry() + 1;
     }
 
     private static void addBids(

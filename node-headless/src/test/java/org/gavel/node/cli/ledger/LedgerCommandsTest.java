@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import org.gavel.node.cli.Program;
 import org.gavel.node.cli.SimulatedHouse;
 import org.gavel.node.cli.sale.Transcript;
+import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,6 +80,11 @@ class LedgerCommandsTest {
         assertThat(run("erase-names --yes")).isNotZero();
         assertThat(program.err.toString()).contains("'lots' is still running");
         clerk("evening-1", "next", "passed");
+        // The sale's nodes keep its log for a client that has not acknowledged the end.
+        SimulatedClient away = world.newClient("away");
+        world.runUntil(away.join("evening-1")::isDone, 10_000);
+        world.cut(away.host(), world.active("evening-1").host());
+        world.network().withoutDetours();
         run("clerk evening-1 end --yes");
         assertThat(run("erase-names")).isNotZero();
         assertThat(program.err.toString()).contains("1 bill is unpaid", "results --save", "--yes");
