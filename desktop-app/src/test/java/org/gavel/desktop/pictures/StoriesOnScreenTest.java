@@ -45,7 +45,12 @@ class StoriesOnScreenTest {
         studio.dismissBidders();
         TestWindow.run(() -> studio.app()
                 .preferences()
-                .set(studio.app().preferences().get().withGuideHidden(true).withDark(false)));
+                .set(studio.app()
+                        .preferences()
+                        .get()
+                        .withGuideHidden(true)
+                        .withReducedMotion(true)
+                        .withDark(false)));
     }
 
     @AfterEach
@@ -95,7 +100,7 @@ class StoriesOnScreenTest {
         studio.press("election-play");
         List<String> captions = new ArrayList<>();
         while (TestWindow.call(() -> studio.shows(STEPS))) {
-            TestWindow.pass(2_500);
+            TestWindow.pass(100);
             captions.add(studio.text("election-caption").replaceAll("\\p{Cf}", ""));
             review(headline + "-" + (100 + captions.size()));
             assertThat(TestWindow.call(() -> Legibility.check(studio.app().scene(), Sample.USUAL)))

@@ -74,7 +74,7 @@ final class BidTeller implements Teller {
                                 "It now survives the auctioneer's crash. Every replica applies it, and decides the same."),
                 List.of(committed));
         List<String> repaired = entry.multicast(
-                Stage.MULTICAST, "Every participant gets every entry, whoever has sent the bid, with its number.");
+                Stage.MULTICAST, "Every participant gets every entry with its number, not only the bid's sender.");
         entry.deliver(Stage.DELIVER);
 
         Story.Summary summary = rival.map(first -> new Story.Summary(

@@ -77,7 +77,7 @@ final class FollowerTeller implements Teller {
         draft.step(
                 Stage.CATCH_UP,
                 draft.name(auctioneer) + " sends " + name + " the auction's log",
-                "Bidding goes on meanwhile. The new follower has no vote yet, because it lacks the earlier bids.",
+                "Bidding continues meanwhile. The new follower has no vote yet, because it lacks the earlier bids.",
                 List.of(learner),
                 event -> Transfer.Kind.LOG.between(auctioneer, node));
         draft.step(

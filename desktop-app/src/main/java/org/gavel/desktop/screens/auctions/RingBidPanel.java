@@ -112,7 +112,7 @@ final class RingBidPanel implements BidPanel {
         }
     }
 
-    /** The app goes on watching the auction. */
+    /** The app keeps watching the auction. */
     private void leave(AuctionRow row) {
         Notice left = Notice.of("You left " + row.title(), "Your bids stand. A new bid joins the auction again.");
         desk.notifyFailure(

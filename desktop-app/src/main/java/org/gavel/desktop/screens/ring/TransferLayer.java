@@ -162,7 +162,7 @@ final class TransferLayer extends Group {
         return points.flatMap(point -> Stream.of(point.getX(), point.getY())).toList();
     }
 
-    /** The waves go on until they have passed the far side of the ring. */
+    /** The waves spread until they have passed the far side of the ring. */
     private void addBroadcast(Transfer transfer) {
         RingLayout layout = seating.layout();
         Point2D middle = new Point2D(layout.centreX(), layout.centreY());

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Causes every story on real node processes, with a second app as another bidder, and plays each in the window. Real
- * nodes report in batches, and a new one is heard only after it has joined.
+ * nodes report in batches, and the app finds a new one only after it has joined.
  */
 @Tag("release")
 class StoriesOnRealNodesTest {

@@ -53,8 +53,8 @@ public final class DrawnElections {
     }
 
     /**
-     * Returns the headings on the Timeline that do not fit beside their buttons in the real font. Call it on the JavaFX
-     * thread.
+     * Returns the last election's headings on the Timeline that do not fit beside their buttons in the real font. Call
+     * it on the JavaFX thread.
      */
     public static List<String> cutHeadings(Scene scene) {
         SpaceTimePane pane = (SpaceTimePane) scene.lookup("#" + Ids.Timeline.DIAGRAM);
@@ -63,12 +63,17 @@ public final class DrawnElections {
                 .map(Palette.class::cast)
                 .findFirst()
                 .orElseThrow();
+        SpaceTimeDiagram.Box box = pane.diagram().boxes().stream()
+                .filter(one -> one.episode().election() != null)
+                .reduce((first, second) -> second)
+                .orElseThrow();
+        String sentence = box.episode().election().sentence();
         double buttons = pane.lookupAll(".replay-election").stream()
                 .filter(Node::isVisible)
+                .filter(button -> button.getAccessibleText().endsWith(sentence)
+                        || button.getAccessibleText().startsWith("Show the next"))
                 .mapToDouble(button -> button.getLayoutBounds().getWidth() / pane.unit() + 5)
                 .sum();
-        SpaceTimeDiagram.Box box =
-                pane.diagram().boxes().get(pane.diagram().boxes().size() - 1);
         List<String> cut = new ArrayList<>();
         if (20
                         + palette.width(box.episode().title(), true)

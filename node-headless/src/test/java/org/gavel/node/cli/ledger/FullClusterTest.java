@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Fills a cluster with long sales, and follows the advice of its warning and its refusal. */
-@Tag("ci")
+@Tag("release")
 class FullClusterTest {
     private static final Pattern COMMAND = Pattern.compile("'([^']+)'");
     private static final int LOTS = 1_000;

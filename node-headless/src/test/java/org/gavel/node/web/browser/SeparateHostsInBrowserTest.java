@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Moves and signs out a phone between web nodes on separate hosts, each in a network namespace. */
-@Tag("ci")
+@Tag("release")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SeparateHostsInBrowserTest {
     /** Keeps every text that the page has ever had, however briefly. */

@@ -98,7 +98,7 @@ class RandomNewsTest {
         evening = new NewsEvening(seed, random, guests);
         RandomSteps source = new RandomSteps(evening, random);
         Map<GuestView, Standing> before = standings();
-        // An evening in which nothing has concerned a guest yet goes on, and is not ended.
+        // An evening in which nothing has concerned a guest yet continues, and is not ended.
         for (int i = 0; i < steps || !hasHadNews() && i < 10 * steps; i++) {
             RandomSteps.Step step = source.take(sale, ledger, i > steps * 3 / 4 && hasHadNews());
             story.add(0, step.description());

@@ -139,7 +139,7 @@ public final class Discovery {
         }
     }
 
-    /** A search may go on all night, so only its first answer is reported. A fellow member is no newcomer. */
+    /** A search may last all night, so only its first answer is reported. A fellow member is no newcomer. */
     private void traceAnswer(Message.Hello hello) {
         if (host.tracingMessages()
                 && !listener.isFellowMember(hello.node())
