@@ -2,7 +2,6 @@ package org.gavel.desktop.screens.cluster;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
@@ -18,10 +17,11 @@ final class KilledLeaders {
     /** The ID of the last election that was known at each node's kill. */
     private final Map<Uid, Long> waiting = new HashMap<>();
 
-    private final Consumer<Uid> restart;
+    private final Predicate<NodeView> restart;
     private long busyMs;
 
-    KilledLeaders(Consumer<Uid> restart) {
+    /** @param restart asks for the restart, or returns false if that is not possible yet */
+    KilledLeaders(Predicate<NodeView> restart) {
         this.restart = restart;
     }
 
@@ -53,17 +53,23 @@ final class KilledLeaders {
 
     /** Call this with every view, also while the ring is out of sight. */
     void onTick(ClusterView live) {
-        release(live, node -> live.nowMs() - busyMs > PATIENCE_MS);
+        if (live.nowMs() - busyMs > PATIENCE_MS) {
+            release(live, node -> true);
+            // A node that is not kept down by now has returned in another way.
+            waiting.keySet().removeIf(uid -> live.node(uid).filter(KilledLeaders::isKeptDown).isEmpty());
+        }
     }
 
+    /** An election can finish before the app has learnt that the node is down, so the node stays listed until then. */
     private void release(ClusterView live, Predicate<Uid> isDue) {
         for (NodeView node : live.nodes()) {
-            if (waiting.containsKey(node.uid()) && isDue.test(node.uid())) {
+            if (waiting.containsKey(node.uid()) && isKeptDown(node) && isDue.test(node.uid()) && restart.test(node)) {
                 waiting.remove(node.uid());
-                if (node.has(InjectedFault.Kind.KEEP_DOWN)) {
-                    restart.accept(node.uid());
-                }
             }
         }
+    }
+
+    private static boolean isKeptDown(NodeView node) {
+        return node.has(InjectedFault.Kind.KEEP_DOWN);
     }
 }

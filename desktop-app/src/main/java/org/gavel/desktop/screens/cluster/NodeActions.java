@@ -38,8 +38,15 @@ final class NodeActions {
         this.onKilled = onKilled;
         this.desk = desk;
         this.questions = new Questions(desk);
-        killedLeaders = new KilledLeaders(uid -> desk.view().get().node(uid).filter(node -> whyNot(NodeAction.RESTART, node).isEmpty())
-                .ifPresent(node -> report(NodeAction.RESTART, node, desk.feed().nodes().restart(uid))));
+        killedLeaders = new KilledLeaders(this::restartIfPossible);
+    }
+
+    private boolean restartIfPossible(NodeView node) {
+        if (whyNot(NodeAction.RESTART, node).isPresent()) {
+            return false;
+        }
+        report(NodeAction.RESTART, node, desk.feed().nodes().restart(node.uid()));
+        return true;
     }
 
     KilledLeaders killedLeaders() {

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class KilledLeadersTest {
     private final WatchedWorld watched = new WatchedWorld(1);
     private final List<Uid> restarted = new ArrayList<>();
-    private final KilledLeaders killed = new KilledLeaders(restarted::add);
+    private boolean isRestartPossible = true;
+    private final KilledLeaders killed = new KilledLeaders(node -> isRestartPossible && restarted.add(node.uid()));
     private Uid manager;
 
     @BeforeEach
@@ -36,6 +37,17 @@ class KilledLeadersTest {
             killed.onShown(tick.view(), true);
         });
         assertThat(restarted).isEmpty();
+        watched.run(200, tick -> killed.onShown(tick.view(), false));
+        assertThat(restarted).containsExactly(manager);
+    }
+
+    @Test
+    void shouldTryAgainWhileTheRestartIsNotYetPossible() {
+        isRestartPossible = false;
+        watched.run(KilledLeaders.PATIENCE_MS / 2, tick -> killed.onShown(tick.view(), false));
+        assertThat(restarted).isEmpty();
+
+        isRestartPossible = true;
         watched.run(200, tick -> killed.onShown(tick.view(), false));
         assertThat(restarted).containsExactly(manager);
     }
