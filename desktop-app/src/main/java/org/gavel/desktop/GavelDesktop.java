@@ -14,9 +14,9 @@ import org.gavel.desktop.launch.Natives;
 import org.gavel.desktop.launch.NoToolkitException;
 import org.gavel.desktop.launch.SecondProcess;
 import org.gavel.desktop.launch.Start;
-import org.gavel.node.cli.GavelNode;
 import org.gavel.node.cli.SharedOptions;
 import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.runtime.launcher.NodeProgram;
 import org.gavel.node.runtime.launcher.QuickStart;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.web.Computer;
@@ -103,7 +103,7 @@ public final class GavelDesktop {
     private static void withoutWindow(DesktopOptions options, String why, String wayOut) {
         if (options.demo && options.snapshot == null) {
             System.out.println(why + ": the demo runs in the terminal.");
-            GavelNode.main(new String[] {"demo"});
+            NodeProgram.run("demo");
         } else {
             System.err.println(why + ". " + wayOut);
             System.exit(USAGE);

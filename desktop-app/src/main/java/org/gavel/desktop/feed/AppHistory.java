@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.gavel.node.cli.command.HistoryFile;
-import org.gavel.node.cli.output.CliException;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.HouseCall;
 import org.gavel.node.client.WrappedHouse;
@@ -32,9 +31,9 @@ public final class AppHistory {
     public static AppHistory appendTo(Path file) {
         try {
             return new AppHistory(HistoryFile.append(file, "app"));
-        } catch (CliException e) {
+        } catch (IOException e) {
             throw new UncheckedIOException(
-                    "--history: " + e.getMessage() + "; choose another file", new IOException(e));
+                    "--history: " + e.getMessage() + "; choose another file", e);
         }
     }
 
@@ -60,7 +59,7 @@ public final class AppHistory {
                 HistoryFile.close(recorder);
             }
             return Optional.empty();
-        } catch (CliException e) {
+        } catch (UncheckedIOException e) {
             return Optional.of("--history: " + e.getMessage());
         }
     }

@@ -10,11 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
-import org.gavel.node.cli.IdentityKeyFile;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClusterSearch;
 import org.gavel.node.client.ConsoleAccess;
 import org.gavel.node.client.GavelClient;
+import org.gavel.node.client.identity.PersonalKeyFile;
 import org.gavel.node.text.SystemText;
 import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ClientSettings;
@@ -98,7 +98,7 @@ public final class LiveFeed implements ClusterFeed {
         BindAddress bind = locate(settings);
         AtomicBoolean turnedAway = new AtomicBoolean();
         ClusterKey key = settings.words() == null ? null : ClusterKey.of(settings.words(), settings.cluster());
-        Admission admission = Admission.to(settings.cluster(), key, new Operators(List.of(), key == null ? null : IdentityKeyFile.of(SystemText.environment()).key()), () -> turnedAway.set(true));
+        Admission admission = Admission.to(settings.cluster(), key, new Operators(List.of(), key == null ? null : PersonalKeyFile.of(SystemText.environment()).key()), () -> turnedAway.set(true));
         GavelClient house = client(bind, settings, admission);
         ConsoleAccess console = null;
         try {

@@ -64,7 +64,7 @@ public final class GavelClient extends ConfinedClient {
     public static GavelClient open(BindAddress bind, int discoveryPort, List<Address> peers, ClientSettings settings, Admission admission, Consumer<String> news)
             throws IOException {
         GavelClient[] itself = new GavelClient[1];
-        Admission heeded = admission.andWhenClosed(() -> itself[0].failCallsInFlight(Passphrases.refusal(settings.cluster(), admission.isSealed())));
+        Admission heeded = admission.andWhenClosed(() -> itself[0].failCallsInFlight(AdmissionRefusal.message(settings.cluster(), admission.isSealed())));
         UdpHost udp = UdpHost.open(UdpHostSettings.of(bind, discoveryPort).withPeers(peers).withListenDiscovery(false).withDaemon(true).withNews(news).withAdmission(heeded));
         LinkLayer[] links = new LinkLayer[1];
         AuctionClient client = new AuctionClient(udp, settings, (self, listener) -> {

@@ -14,8 +14,7 @@ import org.gavel.protocol.seal.Operators.Operator;
 import org.gavel.protocol.seal.Phrase;
 
 /**
- * Reads the passphrase of a secured cluster from a file or from typed text, and explains refusals. The terminal and the
- * desktop app share it.
+ * Reads the passphrase of a secured cluster from a file or from typed text. The terminal and the desktop app share it.
  */
 public final class Passphrases {
     private Passphrases() {}
@@ -78,14 +77,5 @@ public final class Passphrases {
             });
         }
         return Phrase.parse(text);
-    }
-
-    /** Returns the message for a node or client that a secured cluster does not admit. */
-    public static String refusal(String cluster, boolean hasPassphrase) {
-        return hasPassphrase
-                ? "cluster '" + cluster
-                        + "' is secured with a different passphrase; ask the person who set it up, or choose another --cluster"
-                : "cluster '" + cluster
-                        + "' is secured; give its passphrase with --passphrase-file FILE, or choose another --cluster";
     }
 }

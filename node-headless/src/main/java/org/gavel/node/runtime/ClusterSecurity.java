@@ -1,6 +1,6 @@
 package org.gavel.node.runtime;
 
-import org.gavel.node.client.Passphrases;
+import org.gavel.node.client.AdmissionRefusal;
 import org.gavel.node.server.ServerNode;
 import org.gavel.node.server.context.NodeControl;
 import org.gavel.protocol.host.udp.BindAddress;
@@ -44,7 +44,7 @@ final class ClusterSecurity {
      * only warns: its own may be the right one, because anybody can claim that a cluster is secured.
      */
     private void onNotAdmitted() {
-        String message = Passphrases.refusal(cluster, admission.isSealed());
+        String message = AdmissionRefusal.message(cluster, admission.isSealed());
         if (!admission.isSealed()) {
             if (node.summary().members().isEmpty()) {
                 control.onRefused(message);

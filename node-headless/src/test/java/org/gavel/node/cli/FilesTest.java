@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.gavel.node.cli.command.HistoryFile;
-import org.gavel.node.cli.output.CliException;
 import org.gavel.node.client.identity.IdentityException;
 import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.runtime.storage.DataFolderException;
@@ -94,7 +93,7 @@ class FilesTest {
         assertThat(history).hasContent("{\"type\":\"terms\"\n");
         Files.write(history, "\ufeff{}\n".getBytes(StandardCharsets.UTF_16LE));
         assertThatThrownBy(() -> HistoryFile.append(history, "mika"))
-                .isInstanceOfSatisfying(CliException.class, e -> assertThat(e.exitCode()).isEqualTo(2)).hasMessageContaining("it is not UTF-8 text");
+                .isInstanceOf(IOException.class).hasMessageContaining("it is not UTF-8 text");
         Files.write(history, "\ufeff{}\n".getBytes(StandardCharsets.UTF_16BE));
         assertThatThrownBy(() -> HistoryFile.append(history, "mika")).hasMessageContaining("it is not UTF-8 text");
     }

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.gavel.node.cli.command.CommandContext;
-import org.gavel.node.client.Passphrases;
+import org.gavel.node.client.AdmissionRefusal;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.Phrase;
@@ -31,7 +31,7 @@ class SecuredClusterTest {
                     Admission admission = options.cluster.admission(new ByteArrayInputStream(new byte[0]));
                     program.house.failure = admission.isSealed()
                             ? null
-                            : new RefusedException(Passphrases.refusal(options.cluster.cluster(), false));
+                            : new RefusedException(AdmissionRefusal.message(options.cluster.cluster(), false));
                     if (!admission.isSealed()) {
                         admission.whenClosed().run();
                     }

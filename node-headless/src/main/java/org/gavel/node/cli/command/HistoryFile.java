@@ -1,14 +1,13 @@
 package org.gavel.node.cli.command;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import org.gavel.node.cli.output.CliException;
-import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.text.FileTrouble;
 import org.gavel.node.text.PrivateFiles;
 import org.gavel.node.text.SavedText;
@@ -19,15 +18,15 @@ import org.gavel.node.verification.linearizability.HistoryRecorder;
 public final class HistoryFile {
     private HistoryFile() { }
 
-    /** @throws CliException with a sentence if the file cannot be written */
-    public static HistoryRecorder append(Path file, String as) {
+    /** @throws IOException with a sentence if the file cannot be written */
+    public static HistoryRecorder append(Path file, String as) throws IOException {
         String name = as + "-" + ProcessHandle.current().pid() + "-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
         try {
             endLastLine(file);
             return new HistoryRecorder(Files.newBufferedWriter(PrivateFiles.createOrRestrict(file), StandardCharsets.UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND),
                     () -> System.currentTimeMillis() * 1_000, name, true);
         } catch (IOException e) {
-            throw new CliException(ExitCode.USAGE, "the history " + SystemText.name(file) + " cannot be written (" + FileTrouble.reason(e) + ")", e);
+            throw new IOException("the history " + SystemText.name(file) + " cannot be written (" + FileTrouble.reason(e) + ")", e);
         }
     }
 
@@ -53,7 +52,7 @@ public final class HistoryFile {
         try {
             recorder.close();
         } catch (IOException e) {
-            throw new CliException(ExitCode.UNEXPECTED, "the history is incomplete and cannot be checked: " + e.getMessage(), e);
+            throw new UncheckedIOException("the history is incomplete and cannot be checked: " + e.getMessage(), e);
         }
     }
 }

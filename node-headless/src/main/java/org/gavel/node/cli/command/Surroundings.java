@@ -1,6 +1,7 @@
 package org.gavel.node.cli.command;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.security.SecureRandom;
 import org.gavel.node.cli.options.ClientOptions;
 import org.gavel.node.cli.options.ClusterOptions;
@@ -36,9 +37,17 @@ public final class Surroundings {
             HistoryRecorder recorder = options.history == null ? null : HistoryFile.append(options.history, options.as());
             GavelClient client = GavelClient.open(bind(options.cluster), options.cluster.port(), options.cluster.peers(), settings,
                     options.cluster.admission(System.in), System.err::println);
-            return recorder == null ? client : new RecordedHouse(client, bidder, recorder, () -> HistoryFile.close(recorder));
+            return recorder == null ? client : new RecordedHouse(client, bidder, recorder, () -> close(recorder));
         } catch (IOException e) {
             throw new CliException(ExitCode.USAGE, e.getMessage(), e);
+        }
+    }
+
+    private static void close(HistoryRecorder recorder) {
+        try {
+            HistoryFile.close(recorder);
+        } catch (UncheckedIOException e) {
+            throw new CliException(ExitCode.UNEXPECTED, e.getMessage(), e);
         }
     }
 

@@ -8,9 +8,9 @@ import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.options.ClusterOptions;
 import org.gavel.node.cli.output.CliException;
 import org.gavel.node.cli.output.ExitCode;
+import org.gavel.node.client.AdmissionRefusal;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ConsoleAccess;
-import org.gavel.node.client.Passphrases;
 import org.gavel.node.server.context.NodeSummary;
 import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.client.RefusedException;
@@ -58,7 +58,7 @@ abstract class ConsoleCommand extends ClientCommand {
             return new FoundNodes(found.replies(), found.silent());
         } catch (NoAnswerException e) {
             if (where.isClosed()) {
-                throw new RefusedException(Passphrases.refusal(where.cluster(), !where.needsPassphrase()));
+                throw new RefusedException(AdmissionRefusal.message(where.cluster(), !where.needsPassphrase()));
             }
             throw e;
         }

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.gavel.node.catalogue.postgres.DatabaseUrl;
 import org.gavel.node.cli.output.CliException;
-import org.gavel.node.cli.output.ClippedErrors;
+import org.gavel.node.text.Clipping;
 import org.gavel.node.text.Spelling;
 import org.gavel.node.text.SystemText;
 import picocli.CommandLine;
@@ -64,7 +64,7 @@ public final class Mistakes {
 
     /** One sentence without a full stop; what helps is to be added by the caller. */
     public static String sentence(ParameterException mistake) {
-        return ClippedErrors.clip(describe(mistake));
+        return Clipping.clip(describe(mistake));
     }
 
     private static String describe(ParameterException mistake) {

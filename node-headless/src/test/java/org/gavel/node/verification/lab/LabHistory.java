@@ -1,6 +1,7 @@
 package org.gavel.node.verification.lab;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +25,11 @@ final class LabHistory implements AutoCloseable {
     private final Uid client;
 
     LabHistory(Path file, Uid client) {
-        recorder = HistoryFile.append(file, client.toString());
+        try {
+            recorder = HistoryFile.append(file, client.toString());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         this.client = client;
     }
 
