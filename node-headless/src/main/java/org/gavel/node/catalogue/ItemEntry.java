@@ -93,7 +93,7 @@ final class ItemEntry {
                 fields.has("buyNowCents") ? cents(fields, "buyNowCents") : null,
                 fields.has("currency") ? text(fields, "currency").strip() : null);
         if (mistakes.isEmpty()) {
-            mistakes.addAll(read.complaints());
+            read.faults().forEach(fault -> mistakes.add(fault.sentence()));
         }
         item = read;
     }

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 import org.gavel.node.server.recovery.Difference;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.PlaceholderName;
 
 /** Rebuilds the texts by whose hashes releases up to 0.6 remembered a missing bid that the user had dealt with. */
 final class EarlierBidKeys {
@@ -42,7 +43,7 @@ final class EarlierBidKeys {
     private static Stream<String> underEachName(Difference.Command command, String kind, long cents) {
         HistoryLine.Person bidder = command.line().bidder();
         Stream<String> names = Participant.isInTheRoom(bidder.id())
-                ? Stream.of(bidder.name(), "paddle " + bidder.paddle(), "")
+                ? Stream.of(bidder.name(), PlaceholderName.of(bidder.paddle()), "")
                 : Stream.of(bidder.name());
         String currency =
                 command.item().sale() == null ? "" : command.item().sale().currency();

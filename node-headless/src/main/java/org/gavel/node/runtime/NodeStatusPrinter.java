@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.gavel.node.server.context.NodeSummary;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.explain.NodeNameIndex;
@@ -123,6 +124,8 @@ final class NodeStatusPrinter {
     }
 
     private static String manager(NodeSummary now) {
-        return now.manager().isEmpty() || role(now).equals("this node is the manager") ? "" : managerIs(now.manager());
+        return now.manager().isEmpty() || !now.members().isEmpty() && now.duty() == Duty.INM
+                ? ""
+                : managerIs(now.manager());
     }
 }

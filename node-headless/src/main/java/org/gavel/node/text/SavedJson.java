@@ -30,7 +30,7 @@ public final class SavedJson {
     private final JsonElement root;
     private final Map<JsonObject, Set<String>> duplicates = new IdentityHashMap<>();
 
-    private SavedJson(String text) throws MalformedException {
+    private SavedJson(String text, boolean oneLine) throws MalformedException {
         String tidy = new JsonTidier(text).tidy();
         if (tidy.isBlank()) {
             throw new MalformedException("it is empty");
@@ -42,7 +42,7 @@ public final class SavedJson {
             // This rejects any trailing content.
             in.peek();
         } catch (JsonParseException | IOException e) {
-            throw new MalformedException(describe(e), e);
+            throw new MalformedException(describe(e, oneLine), e);
         }
     }
 
@@ -52,16 +52,19 @@ public final class SavedJson {
      * @throws MalformedException with a clause that names the line, such as 'line 60 is not valid JSON'
      */
     public static SavedJson read(String text) throws MalformedException {
-        return new SavedJson(text);
+        return new SavedJson(text, false);
     }
 
     /** Parses a document, and treats a duplicate field as an error. */
     public static JsonElement parse(String text) throws MalformedException {
-        SavedJson json = new SavedJson(text);
-        for (Set<String> fields : json.duplicates.values()) {
+        return new SavedJson(text, false).rootWithoutDuplicates();
+    }
+
+    private JsonElement rootWithoutDuplicates() throws MalformedException {
+        for (Set<String> fields : duplicates.values()) {
             throw new MalformedException("the field " + fields.iterator().next() + " appears twice");
         }
-        return json.root;
+        return root;
     }
 
     /** Returns whether a line of a JSON Lines file is blank or a comment. */
@@ -72,11 +75,7 @@ public final class SavedJson {
 
     /** Parses one line of a JSON Lines file like {@link #parse}. The caller adds the line number to any error. */
     public static JsonElement parseLine(String text) throws MalformedException {
-        try {
-            return parse(text);
-        } catch (MalformedException e) {
-            throw new MalformedException(e.getMessage().replaceFirst("^line 1 is", "this is"), e);
-        }
+        return new SavedJson(text, true).rootWithoutDuplicates();
     }
 
     public JsonElement root() {
@@ -142,14 +141,14 @@ public final class SavedJson {
     }
 
     /** Converts the parser's message for the user, keeping only the line number. */
-    private static String describe(Exception e) {
+    private static String describe(Exception e, boolean oneLine) {
         String message = String.valueOf(e.getMessage());
         if (!message.contains(" at line ")) {
             return message;
         }
         return message.contains("End of input")
                 ? "it ends too early: a bracket is not closed"
-                : "line " + line(message) + " is not valid JSON";
+                : (oneLine ? "this" : "line " + line(message)) + " is not valid JSON";
     }
 
     /** Extracts the line number from '... at line 3 column 7 path $'. */

@@ -46,6 +46,7 @@ final class Draft {
     private final List<Step> steps = new ArrayList<>();
     private final List<Story.Frame> frames = new ArrayList<>();
     private final Map<Uid, String> clients = new LinkedHashMap<>();
+    private final Set<Uid> namedClients = new HashSet<>();
     private ClusterView picture;
     private Set<Uid> outsiders = Set.of();
     private Map<Uid, String> notes = Map.of();
@@ -180,9 +181,10 @@ final class Draft {
     /** Puts the event's peer beside the ring, and returns its name. */
     String client(TraceEvent event) {
         String name = PlainText.line(event.peerName());
-        return name.isBlank()
-                ? clients.computeIfAbsent(event.peer(), any -> "A client")
-                : clients.merge(event.peer(), name, (known, other) -> known.equals("A client") ? other : known);
+        if (!name.isBlank() && namedClients.add(event.peer())) {
+            clients.put(event.peer(), name);
+        }
+        return clients.computeIfAbsent(event.peer(), any -> "A client");
     }
 
     String name(Uid node) {

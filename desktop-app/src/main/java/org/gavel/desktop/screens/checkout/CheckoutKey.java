@@ -33,6 +33,16 @@ public enum CheckoutKey {
         return title;
     }
 
+    /** Returns the title for a bill whose money goes to the guest. */
+    String refundTitle() {
+        return switch (this) {
+            case CASH -> "Refund cash";
+            case CARD -> "Refund by card";
+            case PART -> "Part refund…";
+            default -> title;
+        };
+    }
+
     String id() {
         return "checkout-" + name().toLowerCase(Locale.ROOT) + "-key";
     }

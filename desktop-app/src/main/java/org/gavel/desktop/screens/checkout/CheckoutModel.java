@@ -262,7 +262,7 @@ final class CheckoutModel {
         List<Bill> bills = bills();
         boolean refund =
                 bills.stream().allMatch(Bill::isPaid) && bills.stream().anyMatch(bill -> bill.balanceCents() < 0);
-        return refund ? key.title().replace("Paid", "Refund").replace("payment", "refund") : key.title();
+        return refund ? key.refundTitle() : key.title();
     }
 
     /** Settles all bills of the guest at the counter. */

@@ -81,9 +81,7 @@ final class BidRows {
                 break;
             }
         }
-        findings.mistakes()
-                .forEach(mistake ->
-                        mistakes.add(new Mistake(mistake.row(), mistake.text().replaceFirst("^row \\d+[:,] ", ""))));
+        findings.mistakes().forEach(mistake -> mistakes.add(new Mistake(mistake.row(), mistake.textWithoutRow())));
         List<String> notes = columns.header().firstRow() == 0 && columns.table().isText()
                 ? List.of()
                 : Stream.concat(reading.report().stream(), findings.notes("bid").stream())

@@ -86,7 +86,7 @@ final class Findings {
     }
 
     private void broken(Row row, String what) {
-        mistakes.add(new Mistake(row.number(), "", "row " + row.number() + ": " + what));
+        mistakes.add(new Mistake(row.number(), "", null, what));
     }
 
     /** Returns the rows below the header, without repeated headers and rows whose cells cannot be told apart. */
@@ -138,10 +138,7 @@ final class Findings {
     }
 
     void mistake(Row row, Meaning meaning, String what) {
-        mistakes.add(new Mistake(
-                row.number(),
-                columns.letter(meaning),
-                "row " + row.number() + ", " + columns.name(meaning) + ": " + what));
+        mistakes.add(new Mistake(row.number(), columns.letter(meaning), columns.name(meaning), what));
     }
 
     List<Mistake> mistakes() {

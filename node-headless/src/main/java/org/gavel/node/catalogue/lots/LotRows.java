@@ -258,11 +258,11 @@ final class LotRows {
         if (cents == null || cents == 0) {
             return null;
         }
-        PriceRules.buyNowComplaint(
+        PriceRules.checkBuyNow(
                         cents,
                         Objects.requireNonNullElse(startPriceCents, 0L),
                         Objects.requireNonNullElse(reserveCents, 0L))
-                .ifPresent(complaint -> findings.mistake(row, Meaning.BUY_NOW, complaint));
+                .ifPresent(fault -> findings.mistake(row, Meaning.BUY_NOW, fault.sentence()));
         return cents;
     }
 

@@ -11,9 +11,19 @@ public final class LotsFileException extends Exception {
      * One mistake in a list.
      *
      * @param letter the column's letter, which is empty if the mistake concerns the whole row
-     * @param text the row, the column, the cause and the remedy
+     * @param column the column's name, or null if the mistake concerns the whole row
+     * @param what the cause and the remedy
      */
-    public record Mistake(int row, String letter, String text) {}
+    public record Mistake(int row, String letter, String column, String what) {
+        /** Returns the row, the column, the cause and the remedy. */
+        public String text() {
+            return "row " + row + (column == null ? ": " : ", ") + textWithoutRow();
+        }
+
+        String textWithoutRow() {
+            return column == null ? what : column + ": " + what;
+        }
+    }
 
     private final transient Reading reading;
     private final transient List<Mistake> mistakes;

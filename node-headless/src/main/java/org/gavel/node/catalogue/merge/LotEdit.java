@@ -157,13 +157,9 @@ public final class LotEdit {
 
     /** The sale checks the same, but writes the amounts for the terminal. */
     private Optional<String> buyNowComplaint(SaleLot lot) {
-        return PriceRules.buyNowComplaint(
-                        lot.buyNowCents(),
-                        lot.startPriceCents(),
-                        lot.reserveCents(),
-                        cents -> notation.number(cents, ""))
-                .filter(complaint -> lot.buyNowCents() > 0)
-                .map(complaint -> "lot " + lot.number() + ": " + complaint);
+        return PriceRules.checkBuyNow(lot.buyNowCents(), lot.startPriceCents(), lot.reserveCents())
+                .filter(fault -> lot.buyNowCents() > 0)
+                .map(fault -> "lot " + lot.number() + ": " + fault.sentence(cents -> notation.number(cents, "")));
     }
 
     /** The sale checks the same, but does not say which text is wrong. */

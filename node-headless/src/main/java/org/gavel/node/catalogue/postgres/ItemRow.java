@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.gavel.node.catalogue.store.ColumnNames;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.ItemFault;
 
 /**
  * One row of {@link ItemTable#source}.
@@ -46,8 +46,11 @@ record ItemRow(Item item, String owner, List<String> unreadable) {
         }
     }
 
-    /** Returns why the row cannot be auctioned, in the table's own column names. */
-    Optional<String> complaint() {
-        return unreadable.stream().findFirst().or(item::complaint).map(ColumnNames::in);
+    /** Returns why the row cannot be auctioned. */
+    Optional<ItemFault> fault() {
+        return unreadable.stream()
+                .findFirst()
+                .<ItemFault>map(ItemFault.Other::new)
+                .or(item::fault);
     }
 }

@@ -79,12 +79,7 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
             Standbys.require(sql);
             scanner.startIfDue();
             SkippedRows skipped = scanner.latest();
-            return new Health(
-                    skipped.count(),
-                    skipped.reported().stream()
-                            .findFirst()
-                            .map(row -> row.id() + ": " + row.reason())
-                            .orElse(""));
+            return new Health(skipped.count(), skipped.reported().stream().findFirst());
         });
     }
 
@@ -115,7 +110,7 @@ public final class PostgresStore implements ItemStore, AutoCloseable {
         Set<String> seen = new HashSet<>();
         Set<String> invalid = new HashSet<>();
         for (ItemRow row : rows) {
-            if (!seen.add(row.item().id()) || row.complaint().isPresent()) {
+            if (!seen.add(row.item().id()) || row.fault().isPresent()) {
                 invalid.add(row.item().id());
             }
         }

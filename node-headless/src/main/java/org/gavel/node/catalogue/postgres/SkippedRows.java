@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.gavel.node.catalogue.store.InvalidRow;
 import org.gavel.protocol.auction.Item;
+import org.gavel.protocol.auction.ItemFault;
 import org.gavel.protocol.money.Money;
 import org.gavel.protocol.text.PlainText;
 
@@ -19,7 +21,7 @@ public final class SkippedRows {
     /** This limits the report's memory. All invalid rows are counted. */
     private static final int REPORTED_MAX = 100;
 
-    /** Selects every row that may be invalid. {@link ItemRow#complaint} decides. */
+    /** Selects every row that may be invalid. {@link ItemRow#fault} decides. */
     private static final String SUSPECT = String.join(
             " OR ",
             "id IS NULL OR id !~ '^[a-z0-9][a-z0-9-]*$' OR octet_length(id) > " + Item.ID_CHARS_MAX,
@@ -34,11 +36,8 @@ public final class SkippedRows {
             isNoAmount(ItemTable.BUY_NOW, 1),
             ItemTable.BUY_NOW + " < greatest(start_price_cents, reserve_cents)");
 
-    /** One invalid row and what is wrong with it. */
-    public record Skipped(String id, String reason) {}
-
     private final Set<String> ids = new HashSet<>();
-    private final List<Skipped> reported = new ArrayList<>();
+    private final List<InvalidRow> reported = new ArrayList<>();
     private long count;
 
     SkippedRows() {}
@@ -50,13 +49,16 @@ public final class SkippedRows {
                 "SELECT id, count(*) FROM " + items.source() + " WHERE id IS NOT NULL GROUP BY id HAVING count(*) > 1",
                 row -> {
                     duplicates.add(row.getString(1));
-                    skipped.add(row.getString(1), row.getLong(2), row.getLong(2) + " rows have this id");
+                    skipped.add(
+                            row.getString(1),
+                            row.getLong(2),
+                            new ItemFault.Other(row.getLong(2) + " rows have this id"));
                 });
         sql.stream("SELECT * FROM " + items.source() + " WHERE " + SUSPECT, result -> {
             ItemRow row = ItemRow.read(result);
-            Optional<String> complaint = row.complaint();
-            if (complaint.isPresent() && !duplicates.contains(row.item().id())) {
-                skipped.add(row.item().id(), 1, complaint.get());
+            Optional<ItemFault> fault = row.fault();
+            if (fault.isPresent() && !duplicates.contains(row.item().id())) {
+                skipped.add(row.item().id(), 1, fault.get());
             }
         });
         return skipped;
@@ -72,7 +74,7 @@ public final class SkippedRows {
         return column + " NOT BETWEEN " + centsMin + " AND " + Money.AMOUNT_CENTS_MAX + " OR " + column + " % 1 <> 0";
     }
 
-    private void add(String id, long rows, String reason) {
+    private void add(String id, long rows, ItemFault fault) {
         count += rows;
         String shown = Objects.requireNonNullElse(id, "(null)");
         if (shown.length() > Item.ID_CHARS_MAX) {
@@ -81,7 +83,7 @@ public final class SkippedRows {
             ids.add(id);
         }
         if (reported.size() < REPORTED_MAX) {
-            reported.add(new Skipped(PlainText.line(shown), PlainText.line(reason)));
+            reported.add(new InvalidRow(PlainText.line(shown), fault));
         }
     }
 
@@ -95,7 +97,7 @@ public final class SkippedRows {
     }
 
     /** Returns the first of the invalid rows. */
-    public List<Skipped> reported() {
+    public List<InvalidRow> reported() {
         return List.copyOf(reported);
     }
 }

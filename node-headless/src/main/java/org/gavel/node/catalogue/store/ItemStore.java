@@ -37,7 +37,7 @@ public interface ItemStore {
     }
 
     /**
-     * One row of the items, which need not be valid: see {@link Item#complaint}.
+     * One row of the items, which need not be valid: see {@link Item#fault}.
      *
      * @param owner the user who added it, or an empty string
      * @param claim the claim that is held on it, or null
@@ -49,9 +49,13 @@ public interface ItemStore {
      * The state of a database that can be reached.
      *
      * @param invalidRows the number of rows that searches skip; it may be a few seconds old
-     * @param firstInvalid the ID of one such row and what is wrong with it, or an empty string
+     * @param firstInvalid one such row, without its reserve, because every client can read the status and the trace
      */
-    record Health(long invalidRows, String firstInvalid) {}
+    record Health(long invalidRows, Optional<InvalidRow> firstInvalid) {
+        public Health {
+            firstInvalid = firstInvalid.map(InvalidRow::withoutReserve);
+        }
+    }
 
     /** Confirms that the tables can be read and that no write would hang. It has to be cheap: it runs every second. */
     Health check() throws StoreException;

@@ -9,6 +9,7 @@ import org.gavel.node.catalogue.postgres.Claims;
 import org.gavel.node.catalogue.postgres.PostgresStore;
 import org.gavel.node.catalogue.postgres.Schema;
 import org.gavel.node.catalogue.postgres.SkippedRows;
+import org.gavel.node.catalogue.store.InvalidRow;
 import org.gavel.node.catalogue.store.ItemClaim;
 import org.gavel.node.catalogue.store.StoreException;
 import org.gavel.node.cli.command.ClientCommand;
@@ -103,7 +104,7 @@ public final class CatalogueCommand extends BoundedCommand {
     private void check(PostgresStore store) throws StoreException {
         store.requireWritable();
         SkippedRows skipped = store.skippedRows();
-        for (SkippedRows.Skipped row : skipped.reported()) {
+        for (InvalidRow row : skipped.reported()) {
             print(
                     "skipped " + row.id() + ": " + row.reason(),
                     Json.object("skipped", row.id(), "reason", row.reason()));

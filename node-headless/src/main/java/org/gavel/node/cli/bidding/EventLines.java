@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.gavel.node.cli.command.ClientCommand;
 import org.gavel.node.cli.output.Tables;
 import org.gavel.node.text.Durations;
@@ -23,9 +22,6 @@ import org.gavel.protocol.wire.Json;
 
 /** An event of an auction as a line, for people or as JSON. */
 public final class EventLines {
-    /** How a sale of many lots says what became of them. */
-    private static final Pattern LOTS_SOLD = Pattern.compile("\\d+ of \\d+ lots? sold");
-
     private EventLines() { }
 
     /** {seq, type, timeMs, auctionId, ...}: the outcome's own fields behind these. */
@@ -112,14 +108,8 @@ public final class EventLines {
             : who(outcome) + " tries to buy " + what + " now, rejected: " + outcome.reason();
     }
 
-    /** Only a result that an earlier release stored without a code has to be recognised by its sentence. */
-    private static boolean endsSale(ReportedOutcome outcome) {
-        return outcome.reasonCode() != null ? outcome.hasReason(ReasonCode.LOTS_SOLD)
-            : outcome.reason() != null && LOTS_SOLD.matcher(outcome.reason()).matches();
-    }
-
     private static String closed(ReportedOutcome outcome) {
-        if (endsSale(outcome)) {
+        if (outcome.why().is(ReasonCode.LOTS_SOLD)) {
             return "closed: " + outcome.reason();
         }
         if (outcome.reason() != null && !outcome.sold()) {

@@ -13,7 +13,6 @@ import org.gavel.node.server.manager.Founding;
 import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.node.server.state.ClusterCurrency;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.client.ItemEdit;
 import org.gavel.protocol.client.NewItem;
 import org.gavel.protocol.client.requests.ItemCalls;
@@ -54,11 +53,8 @@ final class ItemRequests {
                     reply(client, request, ReplyCode.OK, result == null ? "{}" : GSON.toJson(result));
                 } else {
                     CatalogueException cause = CatalogueException.of(failure);
-                    ReplyCode code = cause.isRefusal()
-                            ? ReplyCode.of(UnknownId.codeOfStored(cause.getMessage()))
-                            : ReplyCode.UNDECIDED;
-                    // The refusal of an edit may be about the stored reserve, which is not for every client.
-                    reply(client, request, code, PriceRules.withoutReserve(cause.getMessage()));
+                    ReplyCode code = cause.code().map(ReplyCode::of).orElse(ReplyCode.UNDECIDED);
+                    reply(client, request, code, cause.getMessage());
                 }
             });
         } catch (MalformedException e) {

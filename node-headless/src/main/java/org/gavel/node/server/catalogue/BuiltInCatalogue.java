@@ -154,7 +154,7 @@ public final class BuiltInCatalogue implements Catalogue {
         if (outcome.accepted()) {
             answer.complete(state.get().resultOf(requestId));
         } else {
-            answer.completeExceptionally(CatalogueException.refused(outcome.reason()));
+            answer.completeExceptionally(CatalogueException.stored(outcome.reason()));
         }
         return true;
     }

@@ -1,9 +1,10 @@
 package org.gavel.node.server.catalogue;
 
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.gavel.node.catalogue.store.InvalidRow;
 import org.gavel.node.catalogue.store.ItemStore;
 import org.gavel.node.catalogue.store.StoreExecutor;
-import org.gavel.protocol.auction.PriceRules;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
@@ -25,7 +26,7 @@ final class DatabaseAccess {
 
     private String problem = "";
     private long sinceMs;
-    private ItemStore.Health health = new ItemStore.Health(0, "");
+    private ItemStore.Health health = new ItemStore.Health(0, Optional.empty());
 
     DatabaseAccess(NodeContext context, StoreExecutor store) {
         this.store = store;
@@ -67,15 +68,12 @@ final class DatabaseAccess {
         }
     }
 
-    private void onHealth(ItemStore.Health found) {
-        // Every client can read the status and the trace.
-        ItemStore.Health current =
-                new ItemStore.Health(found.invalidRows(), PriceRules.withoutReserve(found.firstInvalid()));
+    private void onHealth(ItemStore.Health current) {
         if (current.invalidRows() > 0 && !current.equals(health)) {
             trace(
                     AuctionTraceKind.CATALOGUE_INVALID,
                     "skips invalid rows of the catalogue (" + current.invalidRows() + " in all): "
-                            + current.firstInvalid());
+                            + current.firstInvalid().map(InvalidRow::summary).orElse(""));
         }
         health = current;
         onChecked("");

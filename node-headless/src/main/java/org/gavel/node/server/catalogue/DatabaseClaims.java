@@ -14,8 +14,8 @@ import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.server.state.items.Obligation;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.auction.PriceRules;
-import org.gavel.protocol.client.requests.UnknownId;
+import org.gavel.protocol.auction.ItemFault;
+import org.gavel.protocol.client.requests.StoredRefusal;
 import org.gavel.protocol.membership.RingGroup;
 
 /**
@@ -78,7 +78,8 @@ public final class DatabaseClaims {
     private static String refusal(String itemId, ItemStore.Row row) {
         String item = "item '" + itemId + "'";
         if (row == null) {
-            return UnknownId.ITEM.sentence(itemId) + ", or its row is invalid; 'list' shows what can be auctioned, and "
+            return StoredRefusal.unknownItem(itemId)
+                    + ", or its row is invalid; 'list' shows what can be auctioned, and "
                     + "'gavel-node catalogue check' lists the invalid rows";
         }
         if (row.soldIn() != null) {
@@ -89,9 +90,9 @@ public final class DatabaseClaims {
                     + row.claim().clusterId() + "; if that cluster is gone permanently, see 'catalogue --help'";
         }
         return row.item()
-                .complaint()
-                .map(PriceRules::withoutReserve)
-                .map(complaint -> "the database's row for " + item + " is not valid: " + ColumnNames.in(complaint))
+                .fault()
+                .map(ItemFault::withoutReserve)
+                .map(fault -> "the database's row for " + item + " is not valid: " + ColumnNames.in(fault))
                 .orElse(null);
     }
 

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import org.gavel.node.catalogue.store.InvalidRow;
 import org.gavel.node.catalogue.store.ItemStore;
 import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.node.server.state.RingState;
@@ -209,7 +210,7 @@ public final class ExternalCatalogue implements Catalogue {
                 location,
                 problem(),
                 Math.max(state().waitingResults(), ledger.awaitsErasure() ? 1 : 0),
-                health.firstInvalid().isEmpty() ? List.of() : List.of(health.firstInvalid()),
+                health.firstInvalid().map(InvalidRow::summary).stream().toList(),
                 health.invalidRows(),
                 database.isReached() && database.problem().isEmpty() ? 0 : database.sinceMs(),
                 state().conflict().isEmpty() ? null : state().conflict()));

@@ -8,11 +8,12 @@ import org.gavel.node.catalogue.store.ItemStore;
 import org.gavel.node.catalogue.store.StoreException;
 import org.gavel.node.server.state.items.CatalogueItem;
 import org.gavel.node.server.state.items.ItemStatus;
+import org.gavel.node.server.state.items.ItemStock;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.ImportResult;
 import org.gavel.protocol.client.ItemEdit;
 import org.gavel.protocol.client.NewItem;
-import org.gavel.protocol.client.requests.UnknownId;
+import org.gavel.protocol.client.requests.StoredRefusal;
 
 /**
  * One user's change of an external catalogue, within one transaction and outside the node's thread. Each method returns
@@ -45,7 +46,7 @@ final class StoreChanges {
     /** Returns the value of an answer, or throws its refusal. */
     static String accepted(String answer) {
         if (answer.startsWith(REFUSED)) {
-            throw CatalogueException.refused(answer.substring(REFUSED.length()));
+            throw CatalogueException.stored(answer.substring(REFUSED.length()));
         }
         return answer.substring(ACCEPTED.length());
     }
@@ -101,8 +102,8 @@ final class StoreChanges {
             return answer(ItemStore.Status.NOT_OWNER, itemId);
         }
         Item edited = edit.applyTo(row.item());
-        Optional<String> complaint = edited.complaint();
-        return complaint.isPresent() ? REFUSED + complaint.get() : answer(store.edit(edited, requiredOwner()), itemId);
+        Optional<String> refusal = edited.fault().map(StoredRefusal::invalidItem);
+        return refusal.isPresent() ? REFUSED + refusal.get() : answer(store.edit(edited, requiredOwner()), itemId);
     }
 
     String remove(String itemId) throws StoreException {
@@ -124,7 +125,7 @@ final class StoreChanges {
         String item = "item '" + itemId + "'";
         return switch (status) {
             case DONE -> ACCEPTED + itemId;
-            case MISSING -> REFUSED + UnknownId.ITEM.sentence(itemId) + "; 'list' shows what can be auctioned";
+            case MISSING -> REFUSED + ItemStock.unknownItem(itemId);
             case EXISTS -> REFUSED + "an " + item + " already exists; choose another ID";
             case CLAIMED, RELEASED -> REFUSED + item + " is in an auction and cannot be changed until that ends";
             case SOLD -> REFUSED + item + " was sold and cannot be changed";

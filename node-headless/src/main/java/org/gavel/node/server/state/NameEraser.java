@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.node.server.state.directory.HistoryArchive;
 import org.gavel.protocol.auction.HistoryLine;
+import org.gavel.protocol.auction.PlaceholderName;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Pseudonyms;
 import org.gavel.protocol.wire.Json;
@@ -112,11 +113,10 @@ final class NameEraser {
     /** A bidder without a name is shown by paddle or ID. The bills rely on recognising that, so it has to stay. */
     private static boolean isPlaceholder(JsonObject object, String field) {
         String name = text(object, field);
-        return name.matches("paddle [0-9]+")
+        return PlaceholderName.is(name, null)
                 || NAME_FIELDS.get(field).stream()
                         .map(idField -> text(object, idField))
-                        .anyMatch(id -> id.matches("[0-9a-f]{16}")
-                                && Uid.parseHex(id).shortForm().equals(name));
+                        .anyMatch(id -> id.matches("[0-9a-f]{16}") && PlaceholderName.is(name, Uid.parseHex(id)));
     }
 
     private static String text(JsonObject object, String field) {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.gavel.node.catalogue.store.InvalidRow;
 import org.gavel.node.catalogue.store.ItemClaim;
 import org.gavel.node.catalogue.store.ItemSale;
 import org.gavel.node.catalogue.store.ItemStore;
@@ -39,10 +40,10 @@ public final class MemoryItemStore implements ItemStore {
 
     @Override
     public Health check() {
-        List<String> invalid = items.values().stream()
-                .flatMap(item -> item.complaint().map(complaint -> item.id() + ": " + complaint).stream())
+        List<InvalidRow> invalid = items.values().stream()
+                .flatMap(item -> item.fault().map(fault -> new InvalidRow(item.id(), fault)).stream())
                 .toList();
-        return new Health(invalid.size(), invalid.isEmpty() ? "" : invalid.get(0));
+        return new Health(invalid.size(), invalid.stream().findFirst());
     }
 
     @Override

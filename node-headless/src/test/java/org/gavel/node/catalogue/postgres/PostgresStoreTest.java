@@ -2,6 +2,7 @@ package org.gavel.node.catalogue.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.gavel.node.catalogue.store.InvalidRow;
 import org.gavel.node.catalogue.store.ItemClaim;
 import org.gavel.node.catalogue.store.ItemSale;
 import org.gavel.node.catalogue.store.ItemStore.Status;
@@ -150,7 +152,8 @@ class PostgresStoreTest {
         assertThat(search("")).containsExactly("a", "f", "z");
         assertThat(store.check().invalidRows()).isEqualTo(11);
         assertThat(store.skippedRows().reported())
-                .contains(new SkippedRows.Skipped("b", "start_price_cents is negative (-1); write cents, 0 or more"));
+                .extracting(InvalidRow::id, InvalidRow::reason)
+                .contains(tuple("b", "start_price_cents is negative (-1); write cents, 0 or more"));
     }
 
     @Test
@@ -163,7 +166,8 @@ class PostgresStoreTest {
 
         assertThat(store.skippedRows().reported())
                 .hasSize(3)
-                .contains(new SkippedRows.Skipped("d", "buy_now_cents is 0; write cents, 1 or more"));
+                .extracting(InvalidRow::id, InvalidRow::reason)
+                .contains(tuple("d", "buy_now_cents is 0; write cents, 1 or more"));
         assertThat(search("")).containsExactly("a");
     }
 

@@ -109,7 +109,7 @@ public abstract class CatalogueContract {
                                 operator(),
                                 "vase",
                                 new ItemEdit(null, null, null, null, 30_01L, false, null, false, null))))
-                .contains("the buy-now price of 30.00 is below the reserve of 30.01");
+                .isEqualTo("the buy-now price of 30.00 is below the reserve; raise it or leave it out");
         assertThat(find("vase").reserveCents()).isEqualTo(20_00);
 
         await(catalogue()

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.gavel.protocol.auction.ItemFault.Amount;
 import org.gavel.protocol.money.Money;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -41,23 +42,31 @@ public record Item(String id, String title, String description, long startPriceC
         return new Item(id, title, null, 0, 1, null, terms, null, null);
     }
 
-    /** The first of {@link #complaints}; empty if it can be auctioned. */
+    /** The first of {@link #faults} in words; empty if it can be auctioned. It may name the reserve. */
     public Optional<String> complaint() {
-        return complaints().stream().findFirst();
+        return fault().map(ItemFault::sentence);
     }
 
-    /** A sentence on each thing that is wrong with it, without naming the item. */
-    public List<String> complaints() {
-        return Stream.of(idComplaint(), titleComplaint(), descriptionComplaint(),
-                amountComplaint("startPriceCents", startPriceCents, 0), amountComplaint("incrementCents", incrementCents, 1),
-                reserveCents == null ? Optional.<String>empty() : amountComplaint("reserveCents", reserveCents, 0),
-                buyNowComplaint(), currencyComplaint(), sale == null ? Optional.<String>empty() : sale.complaint())
+    /** The first of {@link #faults}; empty if it can be auctioned. */
+    public Optional<ItemFault> fault() {
+        return faults().stream().findFirst();
+    }
+
+    /** Each thing that is wrong with it. */
+    public List<ItemFault> faults() {
+        return Stream.of(other(idComplaint()), other(titleComplaint()), other(descriptionComplaint()),
+                amountFault(Amount.START_PRICE, startPriceCents, 0), amountFault(Amount.INCREMENT, incrementCents, 1), amountFault(Amount.RESERVE, reserveCents, 0),
+                buyNowFault(), other(currencyComplaint()), other(sale == null ? Optional.empty() : sale.complaint()))
                 .flatMap(Optional::stream).toList();
     }
 
-    private Optional<String> buyNowComplaint() {
-        return buyNowCents == null ? Optional.empty() : amountComplaint("buyNowCents", buyNowCents, 1)
-                .or(() -> PriceRules.buyNowComplaint(buyNowCents, startPriceCents, reserveCents == null ? 0 : reserveCents));
+    private static Optional<ItemFault> other(Optional<String> complaint) {
+        return complaint.map(ItemFault.Other::new);
+    }
+
+    private Optional<ItemFault> buyNowFault() {
+        return buyNowCents == null ? Optional.empty() : amountFault(Amount.BUY_NOW, buyNowCents, 1)
+                .or(() -> PriceRules.checkBuyNow(buyNowCents, startPriceCents, reserveCents == null ? 0 : reserveCents));
     }
 
     private Optional<String> currencyComplaint() {
@@ -99,17 +108,9 @@ public record Item(String id, String title, String description, long startPriceC
         return control ? Optional.of(field + " contains a control character; use plain text") : Optional.empty();
     }
 
-    private static Optional<String> amountComplaint(String field, long cents, long centsMin) {
-        if (cents < 0) {
-            return Optional.of(field + " is negative (" + cents + "); write cents, " + centsMin + " or more");
-        }
-        if (cents < centsMin) {
-            return Optional.of(field + " is " + cents + "; write cents, " + centsMin + " or more");
-        }
-        if (cents > Money.AMOUNT_CENTS_MAX) {
-            return Optional.of(field + " is " + cents + "; at most " + Money.AMOUNT_CENTS_MAX + " cents are allowed");
-        }
-        return Optional.empty();
+    private static Optional<ItemFault> amountFault(Amount amount, Long cents, long centsMin) {
+        boolean valid = cents == null || cents >= centsMin && cents <= Money.AMOUNT_CENTS_MAX;
+        return valid ? Optional.empty() : Optional.of(new ItemFault.OutOfRange(amount, cents, centsMin));
     }
 
     /** Returns true if the text has the form of an item's ID. */
@@ -126,7 +127,7 @@ public record Item(String id, String title, String description, long startPriceC
     public Item withPrices(Long otherStartPriceCents, Long otherReserveCents) {
         Item priced = new Item(id, title, description, otherStartPriceCents == null ? startPriceCents : otherStartPriceCents, incrementCents,
                 otherReserveCents == null ? reserveCents : otherReserveCents, sale, buyNowCents, currency);
-        return priced.buyNowComplaint().isPresent() ? priced.withBuyNow(null) : priced;
+        return priced.buyNowFault().isPresent() ? priced.withBuyNow(null) : priced;
     }
 
     /** Returns the same item with this buy-now price, or without one for null. */

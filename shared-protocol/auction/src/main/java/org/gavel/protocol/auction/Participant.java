@@ -49,7 +49,7 @@ public record Participant(Uid uid, String name, long bids, int paddle) {
     }
 
     static String shownName(String name, int paddle) {
-        return name.isEmpty() && paddle != 0 ? "paddle " + paddle : name;
+        return name.isEmpty() && paddle != 0 ? PlaceholderName.of(paddle) : name;
     }
 
     public Participant withName(String other) {

@@ -1,7 +1,6 @@
 package org.gavel.protocol.auction;
 
 import java.util.Optional;
-import java.util.function.LongFunction;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.money.Money;
 
@@ -40,25 +39,12 @@ public record PriceRules(long reserveCents, long buyNowCents, long incrementCent
      *
      * @param reserveCents the reserve, or 0
      */
-    public static Optional<String> buyNowComplaint(long buyNowCents, long startPriceCents, long reserveCents) {
-        return buyNowComplaint(buyNowCents, startPriceCents, reserveCents, Money::format);
-    }
-
-    /** Returns the same complaint, with its amounts written by {@code money}. */
-    public static Optional<String> buyNowComplaint(
-            long buyNowCents, long startPriceCents, long reserveCents, LongFunction<String> money) {
+    public static Optional<ItemFault.BuyNowTooLow> checkBuyNow(
+            long buyNowCents, long startPriceCents, long reserveCents) {
         long leastCents = Math.max(startPriceCents, reserveCents);
-        if (buyNowCents >= leastCents) {
-            return Optional.empty();
-        }
-        return Optional.of("the buy-now price of " + money.apply(buyNowCents) + " is below the "
-                + (reserveCents > startPriceCents ? "reserve" : "start price") + " of " + money.apply(leastCents)
-                + "; raise it or leave it out");
-    }
-
-    /** Removes the reserve's amount from a sentence that contains such a complaint. */
-    public static String withoutReserve(String sentence) {
-        return sentence.replaceFirst("(is below the reserve) of [^;]+;", "$1;");
+        return buyNowCents >= leastCents
+                ? Optional.empty()
+                : Optional.of(new ItemFault.BuyNowTooLow(buyNowCents, leastCents, reserveCents > startPriceCents));
     }
 
     /**

@@ -41,7 +41,8 @@ public sealed interface Pricing {
             }
             return buyNowCents == 0
                     ? Optional.empty()
-                    : PriceRules.buyNowComplaint(buyNowCents, startPriceCents, reserveCents);
+                    : PriceRules.checkBuyNow(buyNowCents, startPriceCents, reserveCents)
+                            .map(ItemFault::sentence);
         }
     }
 

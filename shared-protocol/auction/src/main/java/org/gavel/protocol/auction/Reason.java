@@ -70,11 +70,14 @@ public record Reason(String code, List<String> arguments, String text) {
                 .orElseGet(() -> arguments.isEmpty() ? code : code + " (" + String.join(", ", arguments) + ")");
     }
 
+    /** Returns true if this reason has the code, or the text that an earlier release stored in its place. */
+    public boolean is(ReasonCode other) {
+        return code.equals(other.code()) || OlderReasons.means(text, other);
+    }
+
     /** Returns this reason without the reserve, which stored outcomes have as an argument or in their text. */
     public Reason withoutReserve() {
-        boolean namesReserve = code.equals(ReasonCode.RESERVE_NOT_REACHED.code())
-                || text.matches("the reserve of \\S+ was not reached");
-        return namesReserve ? ReasonCode.RESERVE_NOT_REACHED.with() : this;
+        return is(ReasonCode.RESERVE_NOT_REACHED) ? ReasonCode.RESERVE_NOT_REACHED.with() : this;
     }
 
     /** Reads the reason from the fields of an outcome or a snapshot. Any of the fields may be missing. */

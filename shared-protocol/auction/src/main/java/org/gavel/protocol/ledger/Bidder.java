@@ -3,6 +3,7 @@ package org.gavel.protocol.ledger;
 import org.gavel.protocol.auction.Bidders;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.Participant;
+import org.gavel.protocol.auction.PlaceholderName;
 import org.gavel.protocol.identity.Uid;
 
 /**
@@ -25,9 +26,7 @@ public record Bidder(String saleId, Uid id, int paddle, String name) {
     /** Returns the bidder of a history's line. A single auction knows no paddles, so the ID has to tell which one. */
     public static Bidder of(String saleId, HistoryLine.Person person) {
         int paddle = roomPaddle(person.id());
-        boolean isPlaceholder = paddle != 0
-                && (person.name().equals("paddle " + paddle)
-                        || person.name().equals(person.id().shortForm()));
+        boolean isPlaceholder = paddle != 0 && PlaceholderName.isOf(person.name(), paddle, person.id());
         return new Bidder(
                 saleId, person.id(), paddle == 0 ? person.paddle() : paddle, isPlaceholder ? "" : person.name());
     }

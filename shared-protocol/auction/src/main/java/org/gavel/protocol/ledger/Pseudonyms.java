@@ -2,6 +2,7 @@ package org.gavel.protocol.ledger;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.gavel.protocol.auction.PlaceholderName;
 import org.gavel.protocol.text.Names;
 
 /**
@@ -32,9 +33,8 @@ public final class Pseudonyms {
     public static boolean anyRealName(Ledger ledger) {
         return ledger.guests().stream()
                 .anyMatch(guest -> !isPseudonym(guest.name())
-                        && !guest.name()
-                                .matches("|paddle [0-9]+|"
-                                        + guest.reference().id().shortForm()));
+                        && !guest.name().isEmpty()
+                        && !PlaceholderName.is(guest.name(), guest.reference().id()));
     }
 
     /** Returns true if names have been erased, and no guest has been named since. */

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.protocol.client.RefusalCode;
-import org.gavel.protocol.client.requests.UnknownId;
+import org.gavel.protocol.client.requests.StoredRefusal;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -81,7 +81,10 @@ public final class RequestAnswers {
         Answer answer = answers.get(requestId);
         return answer == null
                 ? RefusalCode.OTHER
-                : Worded.findOr(RefusalCode.class, answer.result(), UnknownId.codeOfStored(answer.reason()));
+                : Worded.findOr(
+                        RefusalCode.class,
+                        answer.result(),
+                        StoredRefusal.read(answer.reason()).code());
     }
 
     public JsonArray toJson() {

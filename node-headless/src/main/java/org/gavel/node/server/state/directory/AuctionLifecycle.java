@@ -8,7 +8,7 @@ import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.history.BidHistory;
 import org.gavel.protocol.auction.sale.SaleRecord;
-import org.gavel.protocol.client.requests.UnknownId;
+import org.gavel.protocol.client.requests.StoredRefusal;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
@@ -169,6 +169,6 @@ final class AuctionLifecycle {
     }
 
     private static String unknown(String auctionId) {
-        return UnknownId.AUCTION.sentence(auctionId);
+        return StoredRefusal.unknownAuction(auctionId);
     }
 }

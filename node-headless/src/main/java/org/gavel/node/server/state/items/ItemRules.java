@@ -4,6 +4,7 @@ import java.util.List;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.NewItem;
+import org.gavel.protocol.client.requests.StoredRefusal;
 
 /** Checks a change of the built-in catalogue as a whole, and then applies it. */
 final class ItemRules {
@@ -73,9 +74,9 @@ final class ItemRules {
     }
 
     private static Item valid(Item item) {
-        if (item.complaint().isPresent()) {
-            throw new IllegalArgumentException(item.complaint().get());
-        }
+        item.fault().ifPresent(fault -> {
+            throw new IllegalArgumentException(StoredRefusal.invalidItem(fault));
+        });
         return item;
     }
 

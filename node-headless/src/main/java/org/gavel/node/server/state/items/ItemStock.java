@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.gavel.node.catalogue.ItemCatalogue;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.protocol.auction.Item;
-import org.gavel.protocol.client.requests.UnknownId;
+import org.gavel.protocol.client.requests.StoredRefusal;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.Json;
 import org.gavel.protocol.wire.JsonFields;
@@ -41,7 +41,7 @@ public final class ItemStock {
     private boolean changed;
 
     public static String unknownItem(String itemId) {
-        return UnknownId.ITEM.sentence(itemId) + "; 'list' shows what can be auctioned";
+        return StoredRefusal.unknownItem(itemId) + "; 'list' shows what can be auctioned";
     }
 
     /** Returns true once the catalogue has been loaded, even if it has no items. */

@@ -408,7 +408,7 @@ public final class ServerCalls {
             foundation = 0;
             onTurnedAway(call);
         } else {
-            onRefused(call, from, UnknownId.codeOfStored(reason), reason); // The reply's own code only says that the ring is young.
+            onRefused(call, from, StoredRefusal.read(reason).code(), reason); // The reply's own code only says that the ring is young.
         }
     }
 

@@ -1,26 +1,25 @@
 package org.gavel.protocol.client.requests;
 
-import java.util.Arrays;
+import java.util.function.UnaryOperator;
 import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
 
-/** Owns the sentence and the code that refuse an ID which the cluster does not know. */
+/** Refuses an ID that the cluster does not know, in the words that a {@link StoredRefusal} has for it. */
 public enum UnknownId {
-    AUCTION(RefusalCode.NO_SUCH_AUCTION, "there is no auction '"),
-    ITEM(RefusalCode.NO_SUCH_ITEM, "there is no item '");
+    AUCTION(RefusalCode.NO_SUCH_AUCTION, StoredRefusal::unknownAuction),
+    ITEM(RefusalCode.NO_SUCH_ITEM, StoredRefusal::unknownItem);
 
     private final RefusalCode code;
-    /** The ring's state and the catalogue's database store these words, so they are a format. */
-    private final String opening;
+    private final UnaryOperator<String> words;
 
-    UnknownId(RefusalCode code, String opening) {
+    UnknownId(RefusalCode code, UnaryOperator<String> words) {
         this.code = code;
-        this.opening = opening;
+        this.words = words;
     }
 
     /** Returns the sentence without a remedy. */
     public String sentence(String id) {
-        return opening + id + "'";
+        return words.apply(id);
     }
 
     /** Returns the refusal without a remedy. */
@@ -31,17 +30,5 @@ public enum UnknownId {
     /** Returns the refusal, followed by what the user can do. */
     public RefusedException refusal(String id, String remedy) {
         return new RefusedException(code, sentence(id) + "; " + remedy);
-    }
-
-    /**
-     * Returns the code of a refusal that the ring's state or the catalogue's database has stored. Their formats keep
-     * these refusals as sentences without a code.
-     */
-    public static RefusalCode codeOfStored(String reason) {
-        return Arrays.stream(values())
-                .filter(unknown -> reason.startsWith(unknown.opening))
-                .map(unknown -> unknown.code)
-                .findFirst()
-                .orElse(RefusalCode.OTHER);
     }
 }
