@@ -121,13 +121,6 @@ abstract class ScreenHost implements Desk {
         }
     }
 
-    /** Hides the current screen without showing another. */
-    final void hideCurrent() {
-        inFront.hidden();
-        inFront = null;
-        area.getChildren().clear();
-    }
-
     @Override
     public final ReadOnlyObjectProperty<ClusterView> view() {
         return view.getReadOnlyProperty();

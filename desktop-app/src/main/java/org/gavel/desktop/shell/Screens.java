@@ -19,11 +19,6 @@ import org.gavel.desktop.ui.Screen;
 final class Screens {
     private Screens() { }
 
-    /** Those that have something to show of a recording. */
-    static List<Screen> ofThePast() {
-        return List.of(new ClusterScreen(AuctionsScreen.replayPanel()), new TimelineScreen(), new ChartsScreen());
-    }
-
     static List<Screen> create(AuctionsScreen auctions, AppClock clock, Optional<Path> userFolder) {
         return List.of(new ClusterScreen(auctions.bidPanel()), auctions, new TimelineScreen(), new ChartsScreen(),
             new PreferencesScreen(), new LearnScreen(clock, userFolder), new CheckoutScreen(),

@@ -77,11 +77,6 @@ class SeatsTest {
         assertThat(watched.view().elections().all()).hasSizeGreaterThanOrEqualTo(4);
         assertThat(reordered).as("the restarts changed the seats").isTrue();
 
-        replay(
-                recorder.replay("lab", watched.view().elections().all(), AppClock.SYSTEM)
-                        .orElseThrow(),
-                settledMs,
-                random);
         Path file = folder.resolve("recording.jsonl");
         recorder.write(file, "lab");
         replay(ReplayFeed.open(file, AppClock.SYSTEM), settledMs, random);

@@ -133,11 +133,6 @@ public final class GavelNode {
         return args.length > 0 && args[0].equals("node");
     }
 
-    /** Returns every command. A new one is registered in {@link Subcommand}. */
-    public static List<Object> commands(CommandContext context) {
-        return create(List.of(Subcommand.values()), context);
-    }
-
     private static List<Object> create(List<Subcommand> commands, CommandContext context) {
         return commands.stream().map(command -> command.create(context)).toList();
     }

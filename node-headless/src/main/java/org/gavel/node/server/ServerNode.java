@@ -18,7 +18,6 @@ import org.gavel.node.server.state.RingState;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.explain.NodeNameIndex;
-import org.gavel.protocol.heartbeat.FailureDetector;
 import org.gavel.protocol.host.DatagramReceiver;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
@@ -183,10 +182,6 @@ public final class ServerNode {
 
     Auctions auctions() {
         return auctions;
-    }
-
-    FailureDetector detector() {
-        return context.detector();
     }
 
     NodeApi api() {

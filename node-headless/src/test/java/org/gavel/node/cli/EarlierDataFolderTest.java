@@ -297,7 +297,8 @@ class EarlierDataFolderTest {
         Store disk = node.host().store();
         Runnable done = () -> {};
         AtomicBoolean stored = new AtomicBoolean();
-        try (FileStore files = FileStore.open(logs, Fsync.SYSTEM, Runnable::run, Assertions::fail, Assertions::fail)) {
+        try (FileStore files =
+                FileStore.open(logs, null, Fsync.SYSTEM, Runnable::run, Assertions::fail, Assertions::fail)) {
             for (Path file : FileStore.files(logs)) {
                 long group = FileStore.groupOf(file);
                 if (group != FileStore.FACTS) {

@@ -135,8 +135,6 @@ class HelpTest {
     private static CommandLine syntax() {
         CommandContext context = new CommandContext(
                 new Program(), InputStream.nullInputStream(), false, Map.of(), null, null, () -> false);
-        CommandLine line = new CommandLine(context);
-        GavelNode.commands(context).forEach(line::addSubcommand);
-        return line.setCaseInsensitiveEnumValuesAllowed(true);
+        return AllCommands.of(context).setCaseInsensitiveEnumValuesAllowed(true);
     }
 }

@@ -115,9 +115,7 @@ class ManualSyntaxTest {
     private static CommandSpec program() {
         CommandContext context = new CommandContext(
                 new Program(), InputStream.nullInputStream(), false, Map.of(), null, null, () -> false);
-        CommandLine line = new CommandLine(context);
-        GavelNode.commands(context).forEach(line::addSubcommand);
-        return line.getCommandSpec();
+        return AllCommands.of(context).getCommandSpec();
     }
 
     /** Copies the names but not the converters, which would look up the hosts that a page uses as examples. */

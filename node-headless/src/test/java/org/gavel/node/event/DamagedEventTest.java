@@ -174,7 +174,7 @@ class DamagedEventTest {
 
     /** Opens the logs as a node does, which sets damaged ones aside. */
     private static FileStore open(Path logs) throws IOException {
-        return FileStore.open(logs, Fsync.SYSTEM, Runnable::run, damage -> {}, failure -> {});
+        return FileStore.open(logs, null, Fsync.SYSTEM, Runnable::run, damage -> {}, failure -> {});
     }
 
     /** Appends an entry to a log that has only its snapshot so far. */

@@ -35,7 +35,7 @@ class ProcessEndIT {
             cluster.start(3);
             LocalNode node = cluster.process(cluster.awaitRole("idle"));
 
-            node.terminate();
+            node.handle().destroy(); // Sends SIGTERM, and leaves standard input open.
 
             assertThat(node.awaitEnd(ProcessCluster.PATIENCE_MS)).isTrue();
             assertThat(node.exitCode()).isEqualTo(TERMINATED);

@@ -356,7 +356,7 @@ class FoundationsTest {
         Running inm = cluster.nodes.subList(4, 8).stream().filter(n -> n.node.isManager()).findFirst().orElseThrow();
         if (sells) {
             cluster.startAuction(sela, "lamp", 1_000);
-            cluster.await("its nodes are idle", () -> inm.node.ring().state().duties().idleNodes().size() == 3, 60_000);
+            cluster.await("its nodes are idle", () -> inm.node.ring().state().duties().availableNodes().size() == 3, 60_000);
         }
         List<Running> others = cluster.nodes.subList(4, 8).stream().filter(n -> n != inm).toList();
         for (int left = 3; left >= 2; left--) {

@@ -37,7 +37,7 @@ class GroupStrengthTest {
         Running follower = cluster.followers(lamp).get(0);
         NodeRef older = follower.node.self();
         NodeRef later = new NodeRef(older.uid(), older.incarnation() + 1, older.address(), older.name(), older.process());
-        active.host.execute(() -> active.node.detector().monitor(List.of(later, older), List.of()));
+        active.host.execute(() -> active.node.context().detector().monitor(List.of(later, older), List.of()));
         cluster.run(2_500);
         follower.host.powerOff();
 
@@ -333,7 +333,7 @@ class GroupStrengthTest {
         String lamp = cluster.startAuction(cluster.bidder("sela"), "lamp", 600_000).auctionId();
         cluster.await("three whole copies", () -> cluster.isWhole(lamp), 10_000);
         Running inm = cluster.inm();
-        NodeRef next = inm.node.ring().state().duties().idleNodes().get(0);
+        NodeRef next = inm.node.ring().state().duties().availableNodes().get(0);
         Running busy = cluster.idle().stream().filter(n -> n.uid().equals(next.uid())).findFirst().orElseThrow();
         DirectoryEntry auction = inm.node.ring().state().directory().auction(lamp).orElseThrow();
         busy.host.execute(() -> busy.node.auctions().onAssign(inm.node.self(), 99, new AuctionMessage.Assign(inm.node.ring().view().id(), inm.node.ring().group().epoch(),
@@ -353,7 +353,7 @@ class GroupStrengthTest {
         cluster.await("three whole copies", () -> cluster.isWhole(lamp), 10_000);
         Running active = cluster.active(lamp);
         List<Running> lost = cluster.followers(lamp).subList(0, 2);
-        lost.forEach(f -> active.host.execute(() -> active.node.detector().declare(f.node.self(), Health.PRESUMED_DEAD, FailureCause.UNACKNOWLEDGED)));
+        lost.forEach(f -> active.host.execute(() -> active.node.context().detector().declare(f.node.self(), Health.PRESUMED_DEAD, FailureCause.UNACKNOWLEDGED)));
 
         cluster.await("two others, before any heartbeat", () -> named(lamp).size() == 4 && lost.stream().noneMatch(f -> named(lamp).contains(f.uid())), 500);
     }
@@ -367,8 +367,8 @@ class GroupStrengthTest {
         Running active = cluster.active(lamp);
         List<NodeRef> named = cluster.inm().node.ring().state().directory().auction(lamp).orElseThrow().group().members();
         List<Running> followers = cluster.followers(lamp).stream().sorted(Comparator.comparing(f -> named.indexOf(f.node.self()))).toList();
-        active.host.execute(() -> active.node.detector().declare(followers.get(0).node.self(), Health.PRESUMED_DEAD, FailureCause.UNACKNOWLEDGED));
-        active.host.execute(() -> active.node.detector().answered(followers.get(0).node.self().peer()));
+        active.host.execute(() -> active.node.context().detector().declare(followers.get(0).node.self(), Health.PRESUMED_DEAD, FailureCause.UNACKNOWLEDGED));
+        active.host.execute(() -> active.node.context().detector().answered(followers.get(0).node.self().peer()));
         Running reset = followers.get(1);
         reset.host.execute(() -> reset.node.auctions().closeAll("a test says so"));
         cluster.run(1);

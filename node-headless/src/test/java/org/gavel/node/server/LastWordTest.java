@@ -26,7 +26,7 @@ class LastWordTest {
         List<Running> followers = cluster.followers(LAMP);
         cluster.await("nearly its end", () -> cluster.group(active, LAMP).clock().nowMs() > 19_500, 20_000);
         inm.host.isolate(1_500);
-        cluster.await("its end is known", () -> followers.stream().allMatch(f -> cluster.group(f, LAMP).endIndex() > 0), 1_000);
+        cluster.await("its end is known", () -> followers.stream().allMatch(f -> cluster.group(f, LAMP).isOver()), 1_000);
         active.host.powerOff();
         followers.get(0).host.crash();
 

@@ -111,7 +111,7 @@ class LeaderlessTest {
         Running mistaken = cluster.idle().get(0);
         Running given = cluster.idle().get(1);
         given.host.isolate(1_000);
-        mistaken.host.execute(() -> mistaken.node.detector().onNotice(new Message.Verdict(given.node.self(), FailureCause.PORT_UNREACHABLE, true, List.of())));
+        mistaken.host.execute(() -> mistaken.node.context().detector().onNotice(new Message.Verdict(given.node.self(), FailureCause.PORT_UNREACHABLE, true, List.of())));
         cluster.await("it holds it for dead", () -> mistaken.node.ring().isDead(given.uid()), 1_000);
 
         cluster.await("it knows better", () -> !mistaken.node.ring().isDead(given.uid()), 5_000);

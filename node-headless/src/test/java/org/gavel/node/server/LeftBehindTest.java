@@ -399,6 +399,6 @@ class LeftBehindTest {
     }
 
     private static void isThoughtDead(Running node, List<Running> by) {
-        by.forEach(n -> n.host.execute(() -> n.node.detector().declare(node.node.self(), Health.PRESUMED_DEAD, FailureCause.UNACKNOWLEDGED)));
+        by.forEach(n -> n.host.execute(() -> n.node.context().detector().declare(node.node.self(), Health.PRESUMED_DEAD, FailureCause.UNACKNOWLEDGED)));
     }
 }

@@ -21,6 +21,7 @@ import org.gavel.protocol.membership.Membership;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.ClusterKey;
 import org.gavel.protocol.seal.Phrase;
+import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.WebGuest;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -59,7 +60,7 @@ class RelayInClusterTest {
     }
 
     private WebGuest checkIn(String name) {
-        return evening.await(evening.clerk.client.web().checkIn(name, WebEvening.token(name)));
+        return evening.await(evening.clerk.client.web().checkIn(name, WebEvening.token(name), GuestContact.NONE));
     }
 
     private static RelayedBid bid(WebGuest guest, String key, long cents) {

@@ -163,7 +163,7 @@ class ReplacedProcessTest {
         assertThat(machines.bid(noor, LAMP, 50_000).accepted()).isTrue();
         machines.await(
                 "they know the result",
-                () -> followers.stream().allMatch(n -> machines.group(n, LAMP).endIndex() > 0),
+                () -> followers.stream().allMatch(n -> machines.group(n, LAMP).isOver()),
                 40_000);
         machines.await("the new incarnation is a member", later::isMember, 20_000);
         followers.forEach(n -> n.host.crash());
@@ -206,7 +206,7 @@ class ReplacedProcessTest {
         NodeRef older = cluster.nodes.get(1).node.self();
         NodeRef later =
                 new NodeRef(older.uid(), older.incarnation() + 1, older.address(), older.name(), older.process());
-        FailureDetector detector = cluster.nodes.get(0).node.detector();
+        FailureDetector detector = cluster.nodes.get(0).node.context().detector();
         detector.monitor(List.of(later), List.of());
         detector.monitor(List.of(older, later), List.of());
 

@@ -69,7 +69,8 @@ class SecuredWebGuestsTest {
         for (SimulatedNode node : world.nodes()) {
             answer(web.announce(node.uid(), "http://" + node.name() + ":80"));
         }
-        assertThat(answer(web.checkIn("sela", "token-of-the-first-guest")).paddle())
+        assertThat(answer(web.checkIn("sela", "token-of-the-first-guest", GuestContact.NONE))
+                        .paddle())
                 .isEqualTo(501);
         assertThat(answer(web.currentDirectory()).urls()).hasSize(5);
         assertThat(answer(web.directory()).joinCode()).isEqualTo(JoinCode.of(KEY));

@@ -134,8 +134,8 @@ class SilentFailoverTest {
         Running follower = cluster.followers(LAMP).get(0);
 
         follower.host.isolate(4_000);
-        follower.host.execute(
-                () -> follower.node.detector().hint(auctioneer.node.self().peer(), FailureCause.UNACKNOWLEDGED));
+        follower.host.execute(() ->
+                follower.node.context().detector().hint(auctioneer.node.self().peer(), FailureCause.UNACKNOWLEDGED));
         cluster.run(10_000);
 
         assertThat(events)

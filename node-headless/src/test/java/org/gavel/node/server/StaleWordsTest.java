@@ -237,7 +237,7 @@ class StaleWordsTest {
         inm.host.execute(() -> inm.node.ring().group().propose(new DirectoryCommand.Members(LAMP, given).toBytes(), 0));
         cluster.await("their places are given away", () -> inm.node.ring().state().duties().auctionOf(sellers.get(0).uid()).isEmpty(), 1_000);
         assertThat(cluster.bid(mika, LAMP, 50_000).accepted()).isTrue();
-        cluster.await("all know the end", () -> sellers.stream().allMatch(n -> cluster.group(n, LAMP).endIndex() > 0), 40_000);
+        cluster.await("all know the end", () -> sellers.stream().allMatch(n -> cluster.group(n, LAMP).isOver()), 40_000);
         cluster.run(100);
         sellers.stream().filter(n -> n != last).forEach(n -> n.host.crash());
         cluster.run(100);
@@ -258,7 +258,7 @@ class StaleWordsTest {
         List<SimulatedHost> side = Stream.concat(followers.stream().map(n -> n.host), Stream.of(mika.host)).toList();
         cluster.net.partition(side, cluster.alive().stream().map(n -> n.host).filter(h -> !side.contains(h)).toList());
         assertThat(cluster.bid(mika, LAMP, 50_000).accepted()).isTrue();
-        cluster.await("all followers know the end", () -> followers.stream().allMatch(n -> cluster.group(n, LAMP).endIndex() > 0), 60_000);
+        cluster.await("all followers know the end", () -> followers.stream().allMatch(n -> cluster.group(n, LAMP).isOver()), 60_000);
         cluster.run(100);
         Running last = followers.stream().filter(n -> !cluster.group(n, LAMP).isAuctioneer()).findFirst().orElseThrow();
         followers.stream().filter(n -> n != last).forEach(n -> n.host.crash());

@@ -364,7 +364,7 @@ class StartTest {
 
     /** Nobody gets a hint: the INM takes them for idle. */
     private void powerOffTwoAcceptorsOfTheNextAuction() {
-        List<Uid> next = cluster.state().duties().idleNodes().stream().limit(AuctionGroup.MEMBERS).map(NodeRef::uid).sorted().limit(2).toList();
+        List<Uid> next = cluster.state().duties().availableNodes().stream().limit(AuctionGroup.MEMBERS).map(NodeRef::uid).sorted().limit(2).toList();
         cluster.nodes.stream().filter(n -> next.contains(n.uid())).forEach(n -> n.host.powerOff());
     }
 

@@ -3,6 +3,7 @@ package org.gavel.node.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.gavel.node.server.SimulatedCluster.Bidder;
@@ -20,16 +21,19 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What one says who has no say in it, or not any more, is counted and changes nothing: forged messages, and late ones of former INMs and actives. */
+/** What one says who has no say in it, or not any more, is traced and changes nothing: forged messages, and late ones of former INMs and actives. */
 class StrayMessagesTest {
     private static final String LAMP = "lamp-1";
 
     private final SimulatedCluster cluster = new SimulatedCluster(TestSeed.or(1));
+    private final List<TraceEvent> drops = new ArrayList<>();
     private SimulatedHost forgersHost;
     private NodeRef forger;
     private LinkLayer forgersLinks;
@@ -38,6 +42,7 @@ class StrayMessagesTest {
 
     @BeforeEach
     void startAnAuctionAndAForger() {
+        cluster.net.onTrace(event -> event.protocol().equals("auction") && event.is(TraceKind.DROPPED), drops::add);
         cluster.start(6).settle();
         cluster.startAuction(cluster.bidder("sela"), "lamp", 600_000);
         cluster.await("three whole copies", () -> cluster.isWhole(LAMP), 10_000);
@@ -58,7 +63,7 @@ class StrayMessagesTest {
         forge(inm, new AuctionMessage.AssignReply(LAMP, true, "", 7));
 
         assertThat(entry()).as("the ring's word on the auction").isEqualTo(before);
-        assertThat(inm.node.auctionManager().strays().count()).isEqualTo(4);
+        assertThat(dropped(inm)).isEqualTo(4);
         assertThat(cluster.isWhole(LAMP)).isTrue();
     }
 
@@ -74,8 +79,8 @@ class StrayMessagesTest {
         assertThat(cluster.isWhole(LAMP)).isTrue();
         assertThat(cluster.idle()).as("nobody took the forger's assignment").hasSize(1);
         assertThat(cluster.group(active, LAMP).members()).doesNotContain(forger);
-        assertThat(cluster.alive()).allMatch(n -> n.node.auctions().strays().count() >= 1);
-        assertThat(active.node.auctions().strays().count()).as("the replacement, too").isEqualTo(2);
+        assertThat(cluster.alive()).allMatch(n -> dropped(n) >= 1);
+        assertThat(dropped(active)).as("the replacement, too").isEqualTo(2);
     }
 
     @Test
@@ -90,7 +95,7 @@ class StrayMessagesTest {
         cluster.run(1_000);
 
         assertThat(entry()).isEqualTo(before);
-        assertThat(inm.node.auctionManager().strays().count()).isEqualTo(3);
+        assertThat(dropped(inm)).isEqualTo(3);
     }
 
     @Test
@@ -101,7 +106,7 @@ class StrayMessagesTest {
         cluster.await("another leads, and the ring knows", () -> cluster.active(LAMP) != null && entry().group().epoch() > before.group().epoch(), 20_000);
         cluster.run(3_000);
         DirectoryEntry now = entry();
-        long strays = inm.node.auctionManager().strays().count();
+        long strays = dropped(inm);
         inm.host.execute(() -> {
             inm.node.auctionManager().onActiveReport(old.node.self(), report(old.node.self(), before.group().epoch()));
             inm.node.auctionManager().settlement().onFinished(old.node.self(), new AuctionMessage.Finished(LAMP, soldTo("old"), ""));
@@ -111,7 +116,7 @@ class StrayMessagesTest {
 
         assertThat(entry()).isEqualTo(now);
         assertThat(inm.node.auctionManager().reports().newest(LAMP).active()).isEqualTo(cluster.active(LAMP).node.self());
-        assertThat(inm.node.auctionManager().strays().count() - strays).isEqualTo(3);
+        assertThat(dropped(inm) - strays).isEqualTo(3);
     }
 
     @Test
@@ -127,7 +132,7 @@ class StrayMessagesTest {
         cluster.run(100);
 
         assertThat(idle.node.auctions().current()).isNull();
-        assertThat(idle.node.auctions().strays().count()).isEqualTo(1);
+        assertThat(dropped(idle)).isEqualTo(1);
     }
 
     @Test
@@ -183,5 +188,9 @@ class StrayMessagesTest {
 
     private static AuctionMessage.ActiveReport report(NodeRef active, long epoch) {
         return new AuctionMessage.ActiveReport(LAMP, epoch, active, List.of(active.uid()), 1, active.uid(), active.name(), 1, 0, "over", List.of(), "", List.of());
+    }
+
+    private long dropped(Running at) {
+        return drops.stream().filter(event -> event.node().equals(at.node.self().uid())).count();
     }
 }

@@ -32,6 +32,7 @@ import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.web.GuestContact;
 import org.gavel.protocol.web.ShortCode;
 import org.gavel.protocol.web.SignIn;
 import org.gavel.protocol.web.Tokens;
@@ -81,11 +82,11 @@ class WebGuestsTest {
     @Test
     void shouldGiveEachTokenOnePaddleAndEachGuestOneBill() {
         cluster.start(3).settle();
-        WebGuest first = await(web.checkIn("  An\u202ena ", token(1)));
-        WebGuest second = await(web.checkIn("Anna", token(2)));
+        WebGuest first = await(web.checkIn("  An\u202ena ", token(1), GuestContact.NONE));
+        WebGuest second = await(web.checkIn("Anna", token(2), GuestContact.NONE));
         assertThat(List.of(first.paddle(), second.paddle())).containsExactly(501, 502);
         assertThat(first.name()).isEqualTo("Anna");
-        assertThat(await(cluster.bidder("other").client.web().checkIn("Ann", token(1))))
+        assertThat(await(cluster.bidder("other").client.web().checkIn("Ann", token(1), GuestContact.NONE)))
                 .isEqualTo(first);
         assertThat(directory().guestOfToken(token(2))).hasValue(second);
         assertThat(directory().guestOfToken(Tokens.hash(token(2)))).isEmpty();
@@ -112,9 +113,10 @@ class WebGuestsTest {
                         "mistaken for a paddle",
                         "13",
                         "mistaken for a paddle")
-                .forEach((name, reason) ->
-                        assertThat(cluster.refusal(web.checkIn(name, token(1)))).contains(reason));
-        assertThat(cluster.refusal(web.checkIn("Anna", "short"))).contains("a token must be");
+                .forEach((name, reason) -> assertThat(cluster.refusal(web.checkIn(name, token(1), GuestContact.NONE)))
+                        .contains(reason));
+        assertThat(cluster.refusal(web.checkIn("Anna", "short", GuestContact.NONE)))
+                .contains("a token must be");
         assertThat(directory().guests()).isEmpty();
     }
 
@@ -128,8 +130,8 @@ class WebGuestsTest {
         List<CompletableFuture<WebGuest>> answers = new ArrayList<>();
         List<CompletableFuture<WebGuest>> repeats = new ArrayList<>();
         for (int i = 0; i < 20; i++) {
-            answers.add(web.checkIn("Guest " + i, token(i)));
-            repeats.add(other.checkIn("Guest " + i, token(i)));
+            answers.add(web.checkIn("Guest " + i, token(i), GuestContact.NONE));
+            repeats.add(other.checkIn("Guest " + i, token(i), GuestContact.NONE));
         }
         cluster.run(crashAfterMs);
         cluster.loseTheInm();
@@ -145,7 +147,7 @@ class WebGuestsTest {
     @Test
     void shouldShowTheClerksNameUntilItIsReversed() {
         cluster.start(3).settle();
-        await(web.checkIn("Ana", token(1)));
+        await(web.checkIn("Ana", token(1), GuestContact.NONE));
         Ledger ledger = await(clerk.client.ledger());
         ledger = await(clerk.client.record(ledger.changes().name(501, "Anna"), ""));
         assertThat(directory().guest(501).orElseThrow().name()).isEqualTo("Anna");
@@ -159,7 +161,7 @@ class WebGuestsTest {
     void shouldKeepPhonesSignedInWhenCardsArePrintedAgain() {
         cluster.start(5).settle();
         await(clerk.client.say(openSale(), SaleWord.paddle(13, "Eva")));
-        await(web.checkIn("Anna", token(1)));
+        await(web.checkIn("Anna", token(1), GuestContact.NONE));
         List<Integer> paddles = IntStream.rangeClosed(1, 510).boxed().toList();
         List<SignIn> first = printCards(paddles);
         List<SignIn> second = printCards(paddles);
@@ -189,8 +191,8 @@ class WebGuestsTest {
         hall.start(3).settle();
         WebCalls phone = hall.bidder("web").client.web();
         ShortCode code = ShortCode.from(new NewTokens().get());
-        WebGuest anna = hall.await("the check-in", phone.checkIn("Anna", token(1)), 30_000);
-        WebGuest ben = hall.await("another check-in", phone.checkIn("Ben", token(9)), 30_000);
+        WebGuest anna = hall.await("the check-in", phone.checkIn("Anna", token(1), GuestContact.NONE), 30_000);
+        WebGuest ben = hall.await("another check-in", phone.checkIn("Ben", token(9), GuestContact.NONE), 30_000);
         hall.await("the short code", phone.ownShortCode(token(1), code), 30_000);
         hall.await("the sign-in", phone.signIn(anna.paddle(), code, token(2)), 30_000);
 
@@ -200,7 +202,8 @@ class WebGuestsTest {
         hall.losePower(hall.alive(), 10_000);
         hall.settle();
 
-        assertThat(hall.refusal(phone.checkIn("Anna", token(1)))).contains("revoked");
+        assertThat(hall.refusal(phone.checkIn("Anna", token(1), GuestContact.NONE)))
+                .contains("revoked");
         assertThat(hall.await("the directory", phone.currentDirectory(), 30_000).guests())
                 .containsExactlyInAnyOrder(anna.withTokenHashes(List.of(Tokens.hash(token(3)))), ben);
     }
@@ -212,7 +215,7 @@ class WebGuestsTest {
         lossy.start(5).settle();
         WebCalls phone = lossy.bidder("web").client.web();
         ShortCode code = ShortCode.from(new NewTokens().get());
-        WebGuest anna = lossy.await("the check-in", phone.checkIn("Anna", token(1)), 30_000);
+        WebGuest anna = lossy.await("the check-in", phone.checkIn("Anna", token(1), GuestContact.NONE), 30_000);
         lossy.await("the short code", phone.ownShortCode(token(1), code), 30_000);
         lossy.await("the sign-in", phone.signIn(anna.paddle(), code, token(2)), 30_000);
         lossy.net.faults(Faults.NONE.withLoss(10).withDuplicates(5).withReordering(10));
@@ -228,7 +231,8 @@ class WebGuestsTest {
         lossy.settle();
 
         assertThat(lossy.refusal(phone.signIn(anna.paddle(), code, token(2)))).contains("revoked");
-        assertThat(lossy.refusal(phone.checkIn("Anna", token(3)))).contains("revoked");
+        assertThat(lossy.refusal(phone.checkIn("Anna", token(3), GuestContact.NONE)))
+                .contains("revoked");
         assertThat(lossy.await("the directory", phone.currentDirectory(), 30_000)
                         .guests())
                 .containsExactly(anna);
@@ -272,13 +276,14 @@ class WebGuestsTest {
     void shouldLetOnlyClerksBlockGuestsOnceTheDeskIsClosed() {
         cluster.start(5).settle();
         await(clerk.client.say(openSale(), SaleWord.closeDesk()));
-        await(web.checkIn("Anna", token(1)));
+        await(web.checkIn("Anna", token(1), GuestContact.NONE));
         assertThat(cluster.refusal(web.block(501, true))).contains("the desk is closed");
         assertThat(cluster.refusal(clerk.client.web().block(502, true))).contains("no guest has checked in");
 
         await(clerk.client.web().block(501, true));
         await(clerk.client.web().block(13, true));
-        assertThat(await(web.checkIn("Anna", token(1))).blocked()).isTrue();
+        assertThat(await(web.checkIn("Anna", token(1), GuestContact.NONE)).blocked())
+                .isTrue();
         Ledger ledger = await(clerk.client.ledger());
         assertThat(ledger.guests()).hasSize(2).allMatch(ledger::isBlocked);
 
@@ -346,7 +351,7 @@ class WebGuestsTest {
     @Test
     void shouldServeTheDirectoryWithoutAQuorum() {
         cluster.start(3).settle();
-        WebGuest anna = await(web.checkIn("Anna", token(1)));
+        WebGuest anna = await(web.checkIn("Anna", token(1), GuestContact.NONE));
         cluster.run(3_000);
         cluster.nodes.subList(1, 3).forEach(node -> node.host.powerOff());
         cluster.run(20_000);
@@ -359,7 +364,7 @@ class WebGuestsTest {
     @Test
     void shouldKeepGuestsThroughAPowerCutAndEraseTheirNamesAndTokens() {
         cluster.start(3).settle();
-        WebGuest anna = await(web.checkIn("Anna Berger", token(1)));
+        WebGuest anna = await(web.checkIn("Anna Berger", token(1), GuestContact.NONE));
         cluster.losePower(cluster.alive(), 10_000);
         cluster.settle();
         assertThat(directory().guests()).containsExactly(anna);

@@ -74,10 +74,6 @@ public record Preferences(boolean dark, int fontPx, boolean reducedMotion, Strin
         return new Preferences(dark, fontPx, reducedMotion, bind, port, name, sound, place, learnt, pictures, lots, hidden, bids, auctions);
     }
 
-    public Preferences withBids(String ownBids) {
-        return new Preferences(dark, fontPx, reducedMotion, bind, port, name, sound, place, learnt, pictures, lots, guideHidden, ownBids, auctions);
-    }
-
     public Preferences withAuctions(String marks) {
         return new Preferences(dark, fontPx, reducedMotion, bind, port, name, sound, place, learnt, pictures, lots, guideHidden, bids, marks);
     }

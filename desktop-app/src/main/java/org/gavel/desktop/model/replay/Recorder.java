@@ -11,14 +11,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import org.gavel.desktop.feed.AppClock;
 import org.gavel.desktop.model.NodeHealth;
 import org.gavel.desktop.model.NodeView;
-import org.gavel.desktop.model.RingOrder;
 import org.gavel.desktop.model.Tick;
-import org.gavel.desktop.model.election.Election;
 import org.gavel.node.tools.recording.Moment;
 import org.gavel.node.tools.recording.TraceFile;
 import org.gavel.protocol.identity.Uid;
@@ -36,11 +32,9 @@ public final class Recorder {
     private final Set<Uid> lost = new HashSet<>();
     /** What the nodes had said last when the oldest moment that is kept came: from there on a replay knows them all. */
     private final Map<String, NodeStatus> before = new LinkedHashMap<>();
-    private final RingOrder seats = new RingOrder();
     private int statuses;
 
     public void clear() {
-        seats.clear();
         moments.clear();
         statuses = 0;
         newest.clear();
@@ -63,7 +57,6 @@ public final class Recorder {
 
     /** Takes in what a tick brings that is new. */
     public void record(Tick tick) {
-        seats.follow(tick.view());
         long now = tick.view().nowMs();
         for (NodeView node : tick.view().nodes()) {
             if (newest.put(node.uid(), node.status()) != node.status()) {
@@ -132,16 +125,5 @@ public final class Recorder {
      */
     public void write(Path file, String cluster) throws IOException {
         TraceFile.write(file, cluster, all());
-    }
-
-    /**
-     * What was heard so far, as if it happened now; the recording goes on.
-     *
-     * @param elections that were told of meanwhile
-     * @return empty if nothing was heard
-     */
-    public Optional<ReplayFeed> replay(String cluster, List<Election> elections, AppClock clock) {
-        return moments.isEmpty() ? Optional.empty()
-            : Optional.of(new ReplayFeed(new TraceFile.Recording(cluster, all()), "recorded by this app", elections, seats.seats(), clock::elapsedNs));
     }
 }

@@ -49,7 +49,15 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
 
     /** @param nanos a monotonic clock, ns */
     ReplayFeed(TraceFile.Recording recording, String file, LongSupplier nanos) {
-        this(recording, file, elections(recording.moments()), RingOrder.seatsOf(recording.moments()), nanos);
+        super("this is a replay, so nothing can be changed");
+        this.recording = recording;
+        this.file = file;
+        this.elections = List.copyOf(elections(recording.moments()));
+        this.seats = List.copyOf(RingOrder.seatsOf(recording.moments()));
+        this.nanos = nanos;
+        positionMs = beginMs();
+        lastNs = nanos.getAsLong();
+        heldUntilNs = lastNs;
     }
 
     /** Read once from its beginning to its end, so that they are known before it is played, wherever somebody jumps. */
@@ -58,19 +66,6 @@ public final class ReplayFeed extends ReadOnlyFeed implements ReplayControls {
         book.learnNames(moments.stream().filter(moment -> moment.status() != null).map(moment -> NodeReport.heard(moment.status(), moment.atMs(), NodePower.ON)).toList(), Market.NONE);
         book.addPastEvents(moments.stream().map(Moment::event).filter(Objects::nonNull).toList(), 0);
         return book.until(Long.MAX_VALUE);
-    }
-
-    /** @param elections that are in the recording, or were before it */
-    ReplayFeed(TraceFile.Recording recording, String file, List<Election> elections, List<String> seats, LongSupplier nanos) {
-        super("this is a replay, so nothing can be changed");
-        this.recording = recording;
-        this.file = file;
-        this.elections = List.copyOf(elections);
-        this.seats = List.copyOf(seats);
-        this.nanos = nanos;
-        positionMs = beginMs();
-        lastNs = nanos.getAsLong();
-        heldUntilNs = lastNs;
     }
 
     /**

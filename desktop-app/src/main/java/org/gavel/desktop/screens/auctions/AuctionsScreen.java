@@ -72,11 +72,6 @@ public final class AuctionsScreen implements Screen {
         return new EventSales();
     }
 
-    /** Returns a card for a replay, in which nobody can bid. */
-    public static BidPanel replayPanel() {
-        return new RingBidPanel(window -> new BidSender(window, id -> null, () -> { }), id -> { }, id -> { });
-    }
-
     @Override
     public ScreenId id() {
         return ScreenId.AUCTIONS;

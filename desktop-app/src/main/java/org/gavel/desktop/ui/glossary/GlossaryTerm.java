@@ -73,12 +73,6 @@ public final class GlossaryTerm {
         }
     }
 
-    /** Returns whether Esc on this label returns the focus to where it was before. */
-    public static boolean returnsFocus(Node label) {
-        return label.getProperties().get(GlossaryTerm.class) instanceof GlossaryTerm explained
-                && explained.before != null;
-    }
-
     /** Shows the tooltip below a control while the control has the keyboard focus. */
     public static void showOnFocus(Tooltip tooltip, Node at, boolean focused) {
         Bounds here = at.localToScreen(at.getLayoutBounds());

@@ -15,6 +15,7 @@ import org.gavel.node.client.HouseCall;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.WebAddress;
+import org.gavel.protocol.web.WebDirectories;
 import org.gavel.protocol.web.WebDirectory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,7 @@ class PhoneWatcherTest {
     void shouldMoveToALivingAddressEvenWhileTheClusterIsSilent() {
         List<WebAddress> addresses =
                 List.of(new WebAddress(new Uid(1), 1, FIRST), new WebAddress(new Uid(2), 1, SECOND));
-        answer.complete(WebDirectory.of("", List.of(), List.of(), addresses));
+        answer.complete(WebDirectories.of("", List.of(), List.of(), addresses));
         assertThat(later().shortAddress()).isEqualTo("192.168.1.20:8080");
 
         answer = new CompletableFuture<>();

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxRobot;
 
 class PreferencesTest {
-    private static final Preferences DEFAULTS = Preferences.defaults().withName("mika");
+    private static final Preferences DEFAULTS = EarlierPreferences.withBids(Preferences.defaults(), "lamp-1 5500").withName("mika");
 
     @TempDir
     Path folder;
@@ -35,7 +35,7 @@ class PreferencesTest {
     void shouldKeepWhatWasChosenUntilTheNextStart() {
         assertThat(file().load()).isEqualTo(DEFAULTS);
         Preferences chosen = DEFAULTS.withDark(true).withFontPx(17).withNetwork("lan", 45_000).withName("tove").withSound(true).withReducedMotion(true)
-            .withGuideHidden(true).withBids("lamp-1 5500");
+            .withGuideHidden(true);
         file().save(chosen);
         assertThat(file().load()).isEqualTo(chosen);
         assertThat(complaints).isEmpty();

@@ -190,7 +190,7 @@ class ReplayFeedTest {
     }
 
     @Test
-    void shouldForgetTheOldestBeyondItsBound() {
+    void shouldForgetTheOldestBeyondItsBound() throws IOException {
         FakeFeed feed = FakeFeed.ringOf(1);
         Recorder recorder = new Recorder();
         ClusterModel model = new ClusterModel();
@@ -201,7 +201,7 @@ class ReplayFeedTest {
             tick(feed, model, recorder);
         }
         assertThat(recorder.size()).isEqualTo(Recorder.MOMENTS_MAX);
-        assertThat(living(recorder.replay("test", List.of(), AppClock.SYSTEM).orElseThrow().take())).as("who spoke long ago is still known").isEqualTo(1);
+        assertThat(living(replayOf(recorder).take())).as("who spoke long ago is still known").isEqualTo(1);
     }
 
     @Test
@@ -230,7 +230,7 @@ class ReplayFeedTest {
     }
 
     @Test
-    void shouldReplayAPowerCutAsSuch() {
+    void shouldReplayAPowerCutAsSuch() throws IOException {
         FakeFeed feed = FakeFeed.ringOf(3);
         Recorder recorder = new Recorder();
         ClusterModel model = new ClusterModel();
@@ -238,9 +238,15 @@ class ReplayFeedTest {
         feed.pass(1_000);
         feed.lose(Statuses.member(2, 3), DownCause.POWER_OFF);
         tick(feed, model, recorder);
-        ReplayFeed replay = recorder.replay("test", List.of(), AppClock.SYSTEM).orElseThrow();
+        ReplayFeed replay = replayOf(recorder);
         replay.seek(replay.endMs());
         assertThat(new ClusterModel().absorb(replay.take()).power().of(Statuses.uid(2)))
                 .isEqualTo(NodePower.OFF);
+    }
+
+    private ReplayFeed replayOf(Recorder recorder) throws IOException {
+        Path file = folder.resolve("recorded.jsonl");
+        recorder.write(file, "test");
+        return ReplayFeed.open(file, AppClock.SYSTEM);
     }
 }

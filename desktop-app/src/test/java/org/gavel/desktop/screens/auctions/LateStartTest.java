@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.gavel.desktop.model.preferences.EarlierPreferences;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.sale.OlderBids;
 import org.gavel.desktop.testing.FakeHistories;
@@ -56,7 +57,7 @@ class LateStartTest {
                 Auctions.ME + "/lamp-1/2\t3 20000 500 5500 \tdamaged\t5 21000 0 5600 ",
                 Auctions.NOA + "/lamp-1/2\t4 30000 600 5800 ",
                 Auctions.ME + "/lamp-1/77\t4 30000 600 5800 ");
-        model.rememberIn(new OwnAuctions(Preferences.defaults().withBids(stored)));
+        model.rememberIn(new OwnAuctions(EarlierPreferences.withBids(Preferences.defaults(), stored)));
         tick(1_000, Auctions.info("lamp-1", 2, "lamp", "finished", 6_000, "noa", 5, 0));
 
         FakeHistories cluster = new FakeHistories();

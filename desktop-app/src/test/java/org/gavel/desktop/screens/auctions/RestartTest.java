@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import javafx.scene.control.Button;
 import javafx.scene.control.ListView;
+import org.gavel.desktop.model.preferences.EarlierPreferences;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.screens.bidform.Badge;
 import org.gavel.desktop.screens.bidform.HistoryRow;
@@ -45,7 +46,9 @@ class RestartTest extends AuctionsWindow {
         feed.market(
                 Auctions.market(feed.nowMs(), Auctions.info("lamp-1", 2, "lamp", "running", 6_000, "noa", 5, 50_000)));
         window = TestWindow.open(
-                feed, TestWindow.preferences().withBids(older).withAuctions("lamp-1/2\tstarted"), false);
+                feed,
+                EarlierPreferences.withBids(TestWindow.preferences(), older).withAuctions("lamp-1/2\tstarted"),
+                false);
         TestWindow.run(() -> window.window().open(ScreenId.AUCTIONS));
 
         ListView<?> history = window.find(Ids.Auctions.LADDER, ListView.class);

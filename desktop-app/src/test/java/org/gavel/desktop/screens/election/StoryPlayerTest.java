@@ -2,6 +2,8 @@ package org.gavel.desktop.screens.election;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,6 +22,7 @@ import org.gavel.desktop.model.election.ElectionScript;
 import org.gavel.desktop.model.election.Stage;
 import org.gavel.desktop.model.replay.Recorder;
 import org.gavel.desktop.model.replay.ReplayControls;
+import org.gavel.desktop.model.replay.ReplayFeed;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -35,6 +38,7 @@ import org.gavel.protocol.wire.Succession;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -359,7 +363,7 @@ class StoryPlayerTest {
     }
 
     @Test
-    void shouldPauseTheStepsAndTheRecordingTogether() {
+    void shouldPauseTheStepsAndTheRecordingTogether(@TempDir Path folder) throws IOException {
         killAuctioneer();
         awaitFinishedScript();
         long overMs = playback().script().endedMs() + ElectionAccounts.SETTLE_MS;
@@ -371,8 +375,9 @@ class StoryPlayerTest {
             feed.say(Statuses.member(0, 1));
             recorder.record(new Tick(model.absorb(feed.take()), List.of(), List.of(), false));
         }
-        ReplayControls recording =
-                recorder.replay("test", List.of(), AppClock.SYSTEM).orElseThrow();
+        Path file = folder.resolve("recording.jsonl");
+        recorder.write(file, "test");
+        ReplayControls recording = ReplayFeed.open(file, AppClock.SYSTEM);
         RecordingHold hold = new RecordingHold();
         hold.update(recording, player);
         assertThat(recording.playing()).as("while it waits for the steps").isTrue();

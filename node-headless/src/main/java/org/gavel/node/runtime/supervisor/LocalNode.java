@@ -87,12 +87,6 @@ public final class LocalNode {
         process.toHandle().destroyForcibly();
     }
 
-    /** Sends SIGTERM, as a service manager does. On Windows this kills the process. */
-    public void terminate() {
-        // By its handle: Process.destroy would close standard input as well, which tells the node that its parent is gone.
-        process.toHandle().destroy();
-    }
-
     /**
      * Closes the node's standard input, as happens when this program ends, however it ends: the node ends, too.
      *

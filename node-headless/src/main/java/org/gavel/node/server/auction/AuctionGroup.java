@@ -187,11 +187,6 @@ public final class AuctionGroup {
         return log.role() != GroupStatus.Role.FOLLOWER;
     }
 
-    /** Returns the index of the entry that ended the auction, or 0 if it has not ended. */
-    public long endIndex() {
-        return replica.endIndex();
-    }
-
     /** Returns the auctioneer as far as this node knows, or null if there is none. */
     public NodeRef auctioneer() {
         return election.leader();

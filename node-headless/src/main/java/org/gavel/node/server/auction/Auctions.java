@@ -95,10 +95,6 @@ public final class Auctions {
         withoutCopy = new NoReplicaResponder(context, listener);
     }
 
-    public Strays strays() {
-        return strays;
-    }
-
     /** Returns the auctions that this node serves, the oldest first. */
     public List<AuctionGroup> all() {
         return List.copyOf(groups.values());

@@ -12,7 +12,6 @@ import java.util.function.Supplier;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
-import org.gavel.node.server.state.items.CatalogueItem;
 import org.gavel.node.server.state.items.ItemChange;
 import org.gavel.node.server.state.items.ItemCommand;
 import org.gavel.protocol.auction.Item;
@@ -61,12 +60,6 @@ public final class BuiltInCatalogue implements Catalogue {
         }
         long last = ring.items().positionOf(found.get(query.limit() - 1).id());
         return CompletableFuture.completedFuture(new ItemPage(found.subList(0, query.limit()), Long.toString(last)));
-    }
-
-    @Override
-    public CompletableFuture<Optional<Item>> find(String itemId) {
-        return CompletableFuture.completedFuture(
-                state.get().items().item(itemId).map(CatalogueItem::item));
     }
 
     @Override

@@ -22,9 +22,6 @@ public interface Catalogue {
     /** Returns a page of the available items. Changes between two pages neither repeat nor hide any other item. */
     CompletableFuture<ItemPage> search(ItemQuery query);
 
-    /** Returns the item with this ID, whether or not it is available. */
-    CompletableFuture<Optional<Item>> find(String itemId);
-
     /** Returns the {@link Author#seller} of each of these items that a user has added, by the item's ID. */
     CompletableFuture<Map<String, String>> sellers(List<String> itemIds);
 

@@ -139,11 +139,6 @@ public final class ExternalCatalogue implements Catalogue {
     }
 
     @Override
-    public CompletableFuture<Optional<Item>> find(String itemId) {
-        return call(store -> store.find(itemId).map(ItemStore.Row::item));
-    }
-
-    @Override
     public CompletableFuture<Map<String, String>> sellers(List<String> itemIds) {
         return call(store -> store.owners(itemIds));
     }

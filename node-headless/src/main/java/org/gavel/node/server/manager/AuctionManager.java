@@ -106,10 +106,6 @@ public final class AuctionManager implements ManagerDuties {
         return staffing;
     }
 
-    public Strays strays() {
-        return strays;
-    }
-
     /** Returns the catalogue that this ring uses. */
     public Catalogue catalogue() {
         return ring.state().items().external().isUsed() ? external : builtIn;

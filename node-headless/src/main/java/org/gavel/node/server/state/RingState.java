@@ -132,10 +132,6 @@ public final class RingState implements RingMachine {
         return founded;
     }
 
-    boolean dissolved() {
-        return dissolved;
-    }
-
     /** Returns the ID of the latest erasure of names, or an empty string if there was none. */
     public String erasure() {
         return erasure;

@@ -37,7 +37,6 @@ import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.host.disk.FileNames;
 import org.gavel.protocol.host.udp.BindAddress;
-import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.ClusterKey;
@@ -140,11 +139,6 @@ final class BenchGroup implements AutoCloseable {
         if (!answer.accepted()) {
             throw new NodeFailedException("'" + word.type() + "' was refused: " + answer.reason(), null);
         }
-    }
-
-    /** Where the nodes listen. */
-    List<Address> addresses() throws InterruptedException {
-        return Waiting.on(operator.status()).nodes().stream().map(node -> Address.parse(node.address())).toList();
     }
 
     ItemInfo item() throws InterruptedException {

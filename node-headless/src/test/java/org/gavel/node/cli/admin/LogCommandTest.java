@@ -46,6 +46,7 @@ class LogCommandTest {
     private FileStore open() throws IOException {
         return FileStore.open(
                 data.resolve("log"),
+                null,
                 Fsync.SYSTEM,
                 Runnable::run,
                 program.err::add,

@@ -142,6 +142,7 @@ class LogSecretsTest {
         }
         try (FileStore store = FileStore.open(
                 data.resolve("log"),
+                null,
                 Fsync.SYSTEM,
                 Runnable::run,
                 program.err::add,

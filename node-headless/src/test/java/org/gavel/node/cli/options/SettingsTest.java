@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.gavel.node.cli.GavelNode;
+import org.gavel.node.cli.AllCommands;
 import org.gavel.node.cli.Program;
 import org.gavel.node.cli.admin.ConfigCommand;
 import org.gavel.node.cli.admin.NodeCommand;
@@ -94,8 +94,7 @@ class SettingsTest {
                 new CommandLine(new ListCommand()).getCommandSpec().options();
         CommandContext context = new CommandContext(program, null, false, Map.of(), null, null, null);
         List<String> applied = new ArrayList<>();
-        CommandLine root = new CommandLine(context);
-        GavelNode.commands(context).forEach(root::addSubcommand);
+        CommandLine root = AllCommands.of(context);
         List<CommandLine> commands = new ArrayList<>(root.getSubcommands().values());
         root.getSubcommands()
                 .values()

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.WebAddress;
+import org.gavel.protocol.web.WebDirectories;
 import org.gavel.protocol.web.WebDirectory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -79,7 +80,7 @@ class WebAddressesTest {
         List<WebAddress> addresses = Stream.of(answeringOnce("503 Unavailable", ""), living, silent())
                 .map(url -> new WebAddress(new Uid(1), 1, url))
                 .toList();
-        assertThat(WebAddresses.links(WebDirectory.of("C0DE", List.of(), List.of(), addresses))
+        assertThat(WebAddresses.links(WebDirectories.of("C0DE", List.of(), List.of(), addresses))
                         .join())
                 .hasValue(new WebLinks(living, "C0DE"));
         assertThat(WebAddresses.links(WebDirectory.EMPTY).join()).isEmpty();

@@ -66,7 +66,8 @@ class NodeMetricsTest {
         host = UdpHost.open(
                 UdpHostSettings.of(BindAddress.resolve("loopback"), NodeProcesses.freePort()),
                 new DurableState(
-                        thread -> store = FileStore.open(disk, Fsync.SYSTEM, thread, damage -> {}, failure -> {}), 1));
+                        thread -> store = FileStore.open(disk, null, Fsync.SYSTEM, thread, damage -> {}, failure -> {}),
+                        1));
         NodeSettings settings = new NodeSettings(
                 CLUSTER,
                 new Uid(42),

@@ -73,7 +73,10 @@ public abstract class CatalogueContract {
     }
 
     private Item find(String itemId) {
-        return await(catalogue().find(itemId)).orElseThrow();
+        return await(catalogue().search(ItemQuery.ALL)).items().stream()
+                .filter(item -> item.id().equals(itemId))
+                .findFirst()
+                .orElseThrow();
     }
 
     private String refusal(CompletableFuture<?> future) {
@@ -92,7 +95,6 @@ public abstract class CatalogueContract {
         assertThat(find("vase")).isEqualTo(item.withId("vase"));
         assertThat(await(catalogue().search(ItemQuery.ALL)))
                 .isEqualTo(new ItemPage(List.of(item.withId("vase")), null));
-        assertThat(await(catalogue().find("other"))).isEmpty();
         assertThat(refusal(catalogue().add(operator(), item))).contains("'vase'", "already");
     }
 

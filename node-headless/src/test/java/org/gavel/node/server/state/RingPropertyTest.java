@@ -104,7 +104,7 @@ class RingPropertyTest {
             }
             assertThat(item.auctionId().isEmpty()).isEqualTo(item.status() == ItemStatus.AVAILABLE);
         }
-        state.duties().idleNodes().forEach(node -> assertThat(busy).doesNotContain(node.peer()));
+        state.duties().availableNodes().forEach(node -> assertThat(busy).doesNotContain(node.peer()));
     }
 
     private static RingView nextView(SplittableRandom random, RingView view) {

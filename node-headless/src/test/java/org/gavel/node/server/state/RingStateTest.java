@@ -214,7 +214,7 @@ class RingStateTest {
         assertThat(ring.duties().dutyOf(new Uid(5))).isEqualTo(Duty.ACTIVE);
         assertThat(ring.duties().dutyOf(new Uid(2))).isEqualTo(Duty.FOLLOWER);
         assertThat(ring.duties().dutyOf(new Uid(6))).isEqualTo(Duty.IDLE);
-        assertThat(ring.duties().idleNodes()).isEqualTo(RingLab.nodes(6, 7, 8, 9));
+        assertThat(ring.duties().availableNodes()).isEqualTo(RingLab.nodes(6, 7, 8, 9));
         assertThat(ring.duties().auctionOf(new Uid(2)).orElseThrow().auctionId()).isEqualTo("lamp-1");
     }
 
@@ -227,7 +227,7 @@ class RingStateTest {
         assertThat(ring.duties().dutyOf(new Uid(2))).as("keeps its log until it is freed").isEqualTo(Duty.FOLLOWER);
         assertThat(lab.say(new DirectoryCommand.Freed("lamp-1")).accepted()).isTrue();
         assertThat(lab.say(new DirectoryCommand.Freed("lamp-1")).repeat()).isTrue();
-        assertThat(ring.duties().idleNodes()).hasSize(8);
+        assertThat(ring.duties().availableNodes()).hasSize(8);
         assertThat(ring.directory().auction("lamp-1").orElseThrow().group().active()).isEqualTo(new Uid(5));
     }
 
@@ -262,7 +262,7 @@ class RingStateTest {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         lab.install(RingViews.with(ring.view(), List.of(new Member(RingLab.node(2, 2), 9))).next(1, new Uid(1)));
         assertThat(ring.duties().dutyOf(new Uid(2))).isEqualTo(Duty.IDLE);
-        assertThat(ring.duties().idleNodes()).contains(RingLab.node(2, 2));
+        assertThat(ring.duties().availableNodes()).contains(RingLab.node(2, 2));
     }
 
     @Test
@@ -274,7 +274,7 @@ class RingStateTest {
         assertThat(lab.say(new DirectoryCommand.Lapse("globe-2", "nobody confirmed")).accepted()).isTrue();
         assertThat(lab.say(new DirectoryCommand.Lapse("globe-2", "nobody confirmed")).repeat()).isTrue();
         assertThat(item("globe").status()).isEqualTo(ItemStatus.AVAILABLE);
-        assertThat(ring.duties().idleNodes()).hasSize(4);
+        assertThat(ring.duties().availableNodes()).hasSize(4);
         assertThat(lab.say(new DirectoryCommand.Activated("globe-2", 9, new Uid(9), List.of())).reason()).contains("lapsed");
     }
 
@@ -316,16 +316,15 @@ class RingStateTest {
     @Test
     void shouldEitherDissolveOrSellButNeverBoth() throws MalformedException {
         assertThat(lab.say(new ClusterCommand.Dissolve("the other is larger")).accepted()).isTrue();
-        RingState copy = new RingState();
-        copy.restore(ring.snapshot());
-        assertThat(copy.dissolved()).isTrue();
+        RingLab copy = RingLab.of(9);
+        copy.state.restore(ring.snapshot());
+        assertThat(copy.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5)).reason()).contains("is merging");
         assertThat(lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5)).reason()).contains("is merging");
         assertThat(ring.hasUsersData()).isFalse();
 
         RingLab other = RingLab.of(9);
         other.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         assertThat(other.say(new ClusterCommand.Dissolve("the other is larger")).reason()).contains("has held auctions");
-        assertThat(other.state.dissolved()).isFalse();
         assertThat(other.say(RingLab.claim("globe", "r2", 6, 7, 8, 9)).accepted()).isTrue();
     }
 

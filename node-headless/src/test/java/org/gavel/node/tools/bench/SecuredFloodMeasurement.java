@@ -103,7 +103,7 @@ class SecuredFloodMeasurement {
                 TimeUnit.MILLISECONDS.sleep(WARM_MS);
             }
             String before = leaders(client);
-            measure(load, group);
+            measure(load, group, client);
             assertThat(leaders(client)).as("no node was declared dead").isEqualTo(before);
             Waiting.on(load.run(0));
         }
@@ -117,8 +117,9 @@ class SecuredFloodMeasurement {
                         .toList();
     }
 
-    private void measure(Load load, BenchGroup group) throws IOException, InterruptedException {
-        List<InetSocketAddress> members = group.addresses().stream()
+    private void measure(Load load, BenchGroup group, GavelClient client) throws IOException, InterruptedException {
+        List<InetSocketAddress> members = Waiting.on(client.status()).nodes().stream()
+                .map(node -> Address.parse(node.address()))
                 .map(address -> new InetSocketAddress(address.host(), address.port()))
                 .toList();
         InetSocketAddress all = new InetSocketAddress(LOOPBACK_BROADCAST, group.port());

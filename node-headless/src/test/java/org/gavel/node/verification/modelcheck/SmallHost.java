@@ -190,11 +190,6 @@ final class SmallHost implements Host, Links, Store {
     }
 
     @Override
-    public int room(NodeRef to) {
-        return 1_024;
-    }
-
-    @Override
     public void close(NodeRef peer) { }
 
     @Override

@@ -62,7 +62,7 @@ final class StoreCampaign {
         List<String> damageReports = new ArrayList<>();
         CompletableFuture<IOException> failure = new CompletableFuture<>();
         try (FileStore store =
-                FileStore.open(disk.directory(), disk, Runnable::run, damageReports::add, failure::complete)) {
+                FileStore.open(disk.directory(), null, disk, Runnable::run, damageReports::add, failure::complete)) {
             checkRecovery(store.recover(GROUP).map(Store.Recovered::entries).orElse(List.of()), damageReports);
             disk.failAfter(random.nextInt(6), random.nextBoolean());
             for (int writes = random.nextInt(4); writes > 0 && !failure.isDone(); writes--) {

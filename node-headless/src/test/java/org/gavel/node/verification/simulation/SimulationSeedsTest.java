@@ -8,6 +8,7 @@ import org.gavel.node.verification.simulation.campaign.Campaign;
 import org.gavel.node.verification.simulation.campaign.CampaignSettings;
 import org.gavel.node.verification.simulation.campaign.FaultCoverage;
 import org.gavel.node.verification.simulation.campaign.Mode;
+import org.gavel.node.verification.simulation.campaign.Run;
 import org.gavel.node.verification.simulation.campaign.RunResult;
 import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
@@ -140,7 +141,7 @@ class SimulationSeedsTest {
             public void onSmaller(RunResult failure) {
                 // Nothing is made smaller here: the command above does that.
             }
-        });
+        }, Run::of);
         campaign.run();
 
         assertThat(failures).isEmpty();

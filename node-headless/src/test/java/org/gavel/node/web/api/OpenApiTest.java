@@ -25,6 +25,7 @@ import org.gavel.node.web.view.NewsItem;
 import org.gavel.protocol.auction.NewsKind;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.web.LotPicture;
+import org.gavel.protocol.web.WebDirectories;
 import org.gavel.protocol.web.WebDirectory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,7 +50,7 @@ class OpenApiTest {
 
     private final StoredPicture lamp = picture(1);
     private final StoredPicture vase = picture(2);
-    private final WebDirectory directory = WebDirectory.of(
+    private final WebDirectory directory = WebDirectories.of(
             "",
             List.of(),
             List.of(new LotPicture(SALE, "1", lamp.id()), new LotPicture(SALE, "2", vase.id())),

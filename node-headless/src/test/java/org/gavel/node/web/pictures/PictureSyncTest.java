@@ -14,6 +14,7 @@ import org.gavel.node.catalogue.pictures.StoredPicture;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.LotPicture;
 import org.gavel.protocol.web.WebAddress;
+import org.gavel.protocol.web.WebDirectories;
 import org.gavel.protocol.web.WebDirectory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,7 +49,7 @@ class PictureSyncTest {
     }
 
     private void name(StoredPicture... pictures) {
-        directory = WebDirectory.of(
+        directory = WebDirectories.of(
                 "",
                 List.of(),
                 Arrays.stream(pictures)

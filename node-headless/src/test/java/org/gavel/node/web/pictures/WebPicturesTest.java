@@ -28,6 +28,7 @@ import org.gavel.protocol.client.NoAnswerException;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.LotPicture;
 import org.gavel.protocol.web.WebAddress;
+import org.gavel.protocol.web.WebDirectories;
 import org.gavel.protocol.web.WebDirectory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,7 +56,7 @@ class WebPicturesTest {
         List<WebAddress> addresses = Stream.of(first, second)
                 .map(node -> new WebAddress(new Uid(1), 1, node.url()))
                 .toList();
-        polled = WebDirectory.of("", List.of(), List.of(new LotPicture("sale-1", "1", vase.id())), addresses);
+        polled = WebDirectories.of("", List.of(), List.of(new LotPicture("sale-1", "1", vase.id())), addresses);
         current = CompletableFuture.completedFuture(polled);
     }
 

@@ -14,6 +14,7 @@ import org.gavel.protocol.ledger.LedgerEntry;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.ledger.SaleResult;
 import org.gavel.protocol.web.LotPicture;
+import org.gavel.protocol.web.WebDirectories;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class GuestBillsTest {
     private static final Uid ANNA = new Uid(1);
     private static final Uid BEN = new Uid(2);
-    private static final WebDirectory DIRECTORY = WebDirectory.of(
+    private static final WebDirectory DIRECTORY = WebDirectories.of(
             "",
             List.of(new WebGuest(ANNA, 1, "Anna", false, List.of()), new WebGuest(BEN, 2, "Ben", false, List.of())),
             List.of(),
@@ -50,7 +51,7 @@ class GuestBillsTest {
     @Test
     void shouldTellTheBuyerOfANewPicture() {
         LotPicture picture = new LotPicture("live", "1", "ab".repeat(16));
-        WebDirectory pictured = WebDirectory.of("", DIRECTORY.guests(), List.of(picture), List.of());
+        WebDirectory pictured = WebDirectories.of("", DIRECTORY.guests(), List.of(picture), List.of());
 
         assertThat(bills.next(ledger, pictured).changedSince(bills)).containsExactly(ANNA);
     }

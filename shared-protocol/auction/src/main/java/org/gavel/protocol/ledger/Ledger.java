@@ -610,13 +610,6 @@ public final class Ledger {
         return Amount.totals(bills.stream().map(one -> new Amount(figure.applyAsLong(one), one.currency())));
     }
 
-    /** Returns the money taken by one method, less refunds, per currency. */
-    public List<Amount> takings(PaymentMethod method) {
-        return Amount.totals(bills().stream().flatMap(bill -> bill.payments().stream()
-                .filter(one -> one.method() == method)
-                .map(one -> new Amount(one.cents(), bill.currency()))));
-    }
-
     /** Returns what the event has raised, for each currency. */
     public List<GrandTotal> grandTotals() {
         return GrandTotal.of(this);

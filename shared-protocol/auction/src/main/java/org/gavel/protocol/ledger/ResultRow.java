@@ -49,11 +49,6 @@ public record ResultRow(
         return status == Status.PENDING && runnerUp != null;
     }
 
-    /** Returns true if the lot has ended without a buyer, for whatever reason. */
-    public boolean isUnsold() {
-        return status != Status.SOLD && status != Status.PENDING;
-    }
-
     /** Returns true if the lot is sold to another buyer, or at another price, than at the hammer. */
     public boolean isCorrected() {
         return isSold() && hammer != null && (!buyer.equals(hammerBuyer) || priceCents != hammer.priceCents());

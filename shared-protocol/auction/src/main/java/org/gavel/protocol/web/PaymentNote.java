@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.gavel.protocol.text.PlainText;
 
 /**
@@ -48,10 +47,5 @@ public record PaymentNote(List<Part> parts, String reference) {
         parts.add(new Part(text.substring(end), false));
         parts.removeIf(part -> part.text().isEmpty());
         return new PaymentNote(parts, paddle == 0 ? "Your name" : "Paddle " + paddle);
-    }
-
-    /** Returns the note without the reference. */
-    public String text() {
-        return parts.stream().map(Part::text).collect(Collectors.joining());
     }
 }

@@ -59,14 +59,6 @@ public final class WebDirectory {
                 joinCode, DirectoryPage.unchanged(DirectoryPage.Position.START), Map.of(), Paddles.of(List.of()));
     }
 
-    /** Returns a directory with this content, for code that has no cluster to read one from. */
-    public static WebDirectory of(
-            String joinCode, List<WebGuest> guests, List<LotPicture> pictures, List<WebAddress> addresses) {
-        DirectoryPage.Position first = new DirectoryPage.Position(1, 1, 1);
-        return empty(joinCode)
-                .with(new DirectoryPage(first, false, guests, pictures, addresses, List.of(), EventProfile.NONE));
-    }
-
     /** Returns the directory that results from the answer to a request with this directory's position. */
     public WebDirectory with(DirectoryPage page) {
         if (page.next().equals(position)) {

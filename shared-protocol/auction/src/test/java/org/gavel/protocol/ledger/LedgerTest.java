@@ -150,7 +150,7 @@ class LedgerTest {
         evening.record(evening.changes().voidSale("live", "1"));
         assertThat(evening.ledger().warnings()).containsExactly("A refund of €110.00 is due to Anna (13).");
         evening.record(evening.changes().pay(evening.guest("13"), CASH));
-        assertThat(evening.ledger().takings(CASH)).containsExactly(new Amount(0, "€"));
+        assertThat(cashTaken()).containsExactly(new Amount(0, "€"));
     }
 
     @Test
@@ -188,7 +188,7 @@ class LedgerTest {
         assertThat(evening.changes().currencyOf(anna, new TypedAmount(1_00, "yen")))
                 .isEqualTo("¥");
         evening.record(evening.changes().pay(evening.guest("13"), CASH));
-        assertThat(evening.ledger().takings(CASH)).containsExactly(new Amount(110_00, "€"), new Amount(1106_00, "¥"));
+        assertThat(cashTaken()).containsExactly(new Amount(110_00, "€"), new Amount(1106_00, "¥"));
     }
 
     @Test
@@ -236,7 +236,7 @@ class LedgerTest {
     void shouldListLotsThatNeverCameUpAndIgnoreTheCaseOfSellers() {
         evening.lot("live", SaleResult.Lot.notSold("2", "Jam", "Bakery", State.WAITING, ""));
         evening.lot("live", SaleResult.Lot.notSold("3", "Pie", "BAKERY", State.UNSOLD, "nobody bid"));
-        assertThat(evening.ledger().row("live", "2").isUnsold()).isFalse();
+        assertThat(evening.ledger().row("live", "2").status()).isEqualTo(ResultRow.Status.PENDING);
         assertThat(evening.finish("live").ledger().row("live", "2").reason()).isEqualTo("never offered");
         assertThat(evening.ledger().proceeds()).containsExactly(new Proceeds("Bakery", "€", 0, 2, 0));
     }
@@ -280,5 +280,11 @@ class LedgerTest {
     private static void assertRefused(Runnable action, Kind kind) {
         assertThatThrownBy(action::run).isInstanceOfSatisfying(LedgerException.class, e -> assertThat(e.kind())
                 .isEqualTo(kind));
+    }
+
+    private List<Amount> cashTaken() {
+        return evening.ledger().grandTotals().stream()
+                .map(total -> new Amount(total.paidByMethod().get(CASH), total.currency()))
+                .toList();
     }
 }

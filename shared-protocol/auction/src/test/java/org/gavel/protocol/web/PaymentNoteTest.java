@@ -2,6 +2,7 @@ package org.gavel.protocol.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,7 +22,8 @@ class PaymentNoteTest {
         PaymentNote read = PaymentNote.of(note, 47);
 
         assertThat(read.parts()).filteredOn(PaymentNote.Part::isLink).containsExactly(new PaymentNote.Part(link, true));
-        assertThat(read.text()).isEqualTo(note.replace("{paddle}", "47"));
+        assertThat(read.parts().stream().map(PaymentNote.Part::text).collect(Collectors.joining()))
+                .isEqualTo(note.replace("{paddle}", "47"));
         assertThat(read.reference()).isEqualTo("Paddle 47");
     }
 

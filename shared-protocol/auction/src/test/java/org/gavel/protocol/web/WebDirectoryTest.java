@@ -26,7 +26,7 @@ class WebDirectoryTest {
         urls.forEach(url -> addresses.add(new WebAddress(new Uid(addresses.size() + 1), 1, url)));
         for (int seed = 0; seed < 10; seed++) {
             Collections.shuffle(addresses, new Random(seed));
-            assertThat(WebDirectory.of("", List.of(), List.of(), addresses).urls())
+            assertThat(WebDirectories.of("", List.of(), List.of(), addresses).urls())
                     .isEqualTo(urls);
         }
     }

@@ -8,12 +8,4 @@ package org.gavel.protocol.heartbeat;
 public record HeartbeatSettings(long periodMs, boolean crashHints) {
     public static final HeartbeatSettings DEFAULT = new HeartbeatSettings(2_000, true);
     public static final int MISSED_MAX = 3;
-
-    public HeartbeatSettings withPeriodMs(long ms) {
-        return new HeartbeatSettings(ms, crashHints);
-    }
-
-    public HeartbeatSettings withCrashHints(boolean on) {
-        return new HeartbeatSettings(periodMs, on);
-    }
 }

@@ -185,8 +185,8 @@ public final class LinkLayer implements Links, DatagramReceiver {
         }
     }
 
-    @Override
-    public int room(NodeRef to) {
+    /** Returns how many messages could still be queued to this peer. */
+    int room(NodeRef to) {
         if (to.sameStart(self)) {
             return settings.windowMessagesMax() - toSelf.size();
         }

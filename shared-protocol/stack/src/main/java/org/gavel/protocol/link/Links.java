@@ -32,9 +32,6 @@ public interface Links {
     /** Names the one observer of the messages that arrive behind a gap. */
     default void observeHoldBack(HoldBackObserver observer) { }
 
-    /** Messages that could still be queued to this peer. */
-    int room(NodeRef to);
-
     /** Sends at once, without number or repair, ahead of queued data: heartbeats, probes, answers to broadcasts. */
     void sendUnreliable(NodeRef to, long group, Message message);
 

@@ -37,11 +37,6 @@ final class RingLinks implements Links {
     }
 
     @Override
-    public int room(NodeRef to) {
-        return links.room(to);
-    }
-
-    @Override
     public void sendUnreliable(NodeRef to, long group, Message message) {
         links.sendUnreliable(to, onTheWire(group), message);
     }

@@ -77,13 +77,9 @@ public final class TotalOrderMulticast {
      * Serves a participant from {@code nextIndex} on, beginning with the next {@link #committed} (which knows the group's time); one that was
      * attached before is moved there.
      *
+     * @param observer learns what becomes of each message to that participant
      * @return false if there are too many participants
      */
-    public boolean attach(NodeRef participant, long nextIndex) {
-        return attach(participant, nextIndex, SendObserver.NONE);
-    }
-
-    /** Does the same, and tells the observer what becomes of each message to that participant. */
     public boolean attach(NodeRef participant, long nextIndex, SendObserver observer) {
         if (cursors.size() >= settings.participantsMax() && !cursors.containsKey(participant.peer())) {
             return false;
@@ -95,10 +91,6 @@ public final class TotalOrderMulticast {
 
     public void detach(PeerId participant) {
         cursors.remove(participant);
-    }
-
-    public boolean isAttached(PeerId participant) {
-        return cursors.containsKey(participant);
     }
 
     public int participants() {

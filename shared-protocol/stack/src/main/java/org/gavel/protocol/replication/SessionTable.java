@@ -158,10 +158,6 @@ final class SessionTable {
         return session == null ? 0 : session.lastSequence;
     }
 
-    boolean knows(Key key) {
-        return sessions.containsKey(key);
-    }
-
     /** The kept answer to a command, or null. */
     Answer answer(Key key, long sequence) {
         Session session = sessions.get(key);
@@ -173,10 +169,6 @@ final class SessionTable {
             }
         }
         return null;
-    }
-
-    int size() {
-        return sessions.size();
     }
 
     byte[] encode() {

@@ -8,7 +8,6 @@ import java.util.stream.LongStream;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,12 +35,5 @@ class ChangRobertsTableTest {
         assertThat(row.average()).as("n=%d, seed %d, %d arrangements, spread %.2f", n, 1979 + n, SAMPLES, row.stdDev())
                 .isCloseTo(row.expectedAverage(), within(4 * row.stdDev() / Math.sqrt(SAMPLES)));
         assertThat(row.stdDev()).as("the band is narrow enough to tell from best and worst").isLessThan(row.expectedAverage() / 3);
-    }
-
-    /** Prints the table: {@code -Dgavel.table=SAMPLES}. */
-    @Test
-    @EnabledIfSystemProperty(named = "gavel.table", matches = "[0-9]+", disabledReason = "prints a table, proves nothing of its own")
-    void shouldPrintTheTable() {
-        System.out.println(MessageCounts.table(Integer.getInteger("gavel.table")));
     }
 }

@@ -3,7 +3,6 @@ package org.gavel.protocol.election;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -23,7 +22,7 @@ import org.gavel.protocol.wire.Message;
 /** How many tokens the production election sends on the simulated host, all members starting at once (Chang and Roberts 1979; protocol.md section 6). */
 final class MessageCounts {
     /** @param stdDev of one arrangement, over the sample */
-    record Row(int n, long best, double average, double stdDev, long worst, int samples) {
+    record Row(int n, double average, double stdDev) {
         double expectedAverage() {
             return n * harmonic(n);
         }
@@ -96,10 +95,8 @@ final class MessageCounts {
                 counters.stream().mapToLong(c -> c.resends() + c.repairs() + c.dropped()).sum(), winner);
     }
 
-    /** Best and worst arrangement, and so many random ones. */
+    /** Elects on so many random arrangements. */
     static Row measure(int n, int samples, Random random) {
-        long[] ascending = LongStream.rangeClosed(1, n).toArray();
-        long[] descending = LongStream.rangeClosed(1, n).map(i -> n + 1 - i).toArray();
         List<Long> uids = new ArrayList<>(LongStream.rangeClosed(1, n).boxed().toList());
         double sum = 0;
         double squares = 0;
@@ -111,22 +108,10 @@ final class MessageCounts {
         }
         double mean = samples == 0 ? Double.NaN : sum / samples;
         double variance = samples < 2 ? Double.NaN : (squares - samples * mean * mean) / (samples - 1);
-        return new Row(n, electOn(ascending).tokens(), mean, Math.sqrt(variance), electOn(descending).tokens(), samples);
+        return new Row(n, mean, Math.sqrt(variance));
     }
 
     static double harmonic(int n) {
         return LongStream.rangeClosed(1, n).mapToDouble(i -> 1.0 / i).sum();
-    }
-
-    /** The table of docs/internals/model-checking.md. */
-    static String table(int samples) {
-        StringBuilder out = new StringBuilder("| n | best, measured | 2n-1 | average, measured | n*H_n | worst, measured | n(n+1)/2 |\n| --- | --- | --- | --- | --- | --- | --- |\n");
-        Random random = new Random(42);
-        for (int n = 2; n <= 64; n += n < 16 ? 1 : n < 32 ? 4 : 8) {
-            Row row = measure(n, samples, random);
-            out.append(String.format(Locale.ROOT, "| %d | %d | %d | %.2f ± %.2f | %.2f | %d | %d |%n", n, row.best(), 2 * n - 1, row.average(),
-                    2 * row.stdDev() / Math.sqrt(samples), row.expectedAverage(), row.worst(), n * (n + 1) / 2));
-        }
-        return out.toString();
     }
 }

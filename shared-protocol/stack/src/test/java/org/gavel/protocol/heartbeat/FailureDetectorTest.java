@@ -144,7 +144,7 @@ class FailureDetectorTest {
 
     @Test
     void shouldIgnoreUnreachablePortsButNotUnacknowledgedLinksWhenCrashHintsAreOff() {
-        DetectorPair pair = new DetectorPair(2, HeartbeatSettings.DEFAULT.withCrashHints(false));
+        DetectorPair pair = new DetectorPair(2, new HeartbeatSettings(HeartbeatSettings.DEFAULT.periodMs(), false));
         pair.watch(2);
         pair.hint(2, FailureCause.PORT_UNREACHABLE);
         assertThat(pair.count(MessageType.PROBE)).isZero();

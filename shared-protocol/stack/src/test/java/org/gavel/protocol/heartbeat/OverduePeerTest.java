@@ -14,7 +14,7 @@ class OverduePeerTest {
     @ParameterizedTest
     @CsvSource({"100, 160", "2000, 500", "8000, 2000"})
     void shouldWaitAQuarterOfAHeartbeat(long periodMs, long patienceMs) {
-        DetectorPair pair = new DetectorPair(2, HeartbeatSettings.DEFAULT.withPeriodMs(periodMs));
+        DetectorPair pair = new DetectorPair(2, new HeartbeatSettings(periodMs, true));
         pair.watch(2);
 
         assertThat(timeToVerdictMs(pair)).isBetween(patienceMs, patienceMs * 5 / 4);

@@ -50,7 +50,7 @@ class WaitsTest {
     @ParameterizedTest
     @CsvSource({"50, 960, 480, 960", "2000, 5000, 1000, 2000", "4000, 10000, 2000, 4000"})
     void shouldFollowThePeriodDownToAFloor(long periodMs, long joinMs, long noResultMs, long takeOverMs) {
-        Waits waits = Waits.unmeasured(4).with(HeartbeatSettings.DEFAULT.withPeriodMs(periodMs));
+        Waits waits = Waits.unmeasured(4).with(new HeartbeatSettings(periodMs, true));
 
         assertThat(waits.joinPatienceMs()).isEqualTo(joinMs);
         assertThat(waits.noResultMs()).isEqualTo(noResultMs);

@@ -12,6 +12,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.link.SendObserver;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
@@ -38,11 +39,6 @@ class TotalOrderMulticastTest {
             room--;
             sent.add(new Sent(to, (Message.Delivered) message));
             return true;
-        }
-
-        @Override
-        public int room(NodeRef to) {
-            return room;
         }
 
         @Override
@@ -145,8 +141,8 @@ class TotalOrderMulticastTest {
     @Test
     void shouldDeliverTheSameSequenceToAllFromWhereEachStands() {
         log.append(10, 200);
-        multicast.attach(ANNA, 1);
-        multicast.attach(BEN, 8);
+        multicast.attach(ANNA, 1, SendObserver.NONE);
+        multicast.attach(BEN, 8, SendObserver.NONE);
         log.append(10, 200);
         multicast.committed(1);
 
@@ -156,8 +152,8 @@ class TotalOrderMulticastTest {
 
     @Test
     void shouldBuildOnceWhatSeveralNeedAtTheSamePlaceAndFitItIntoABatch() {
-        multicast.attach(ANNA, 1);
-        multicast.attach(BEN, 1);
+        multicast.attach(ANNA, 1, SendObserver.NONE);
+        multicast.attach(BEN, 1, SendObserver.NONE);
         log.append(60, 200);
         multicast.committed(1);
 
@@ -172,7 +168,7 @@ class TotalOrderMulticastTest {
 
     @Test
     void shouldDeliverAnEntryLargerThanADatagramAlone() {
-        multicast.attach(ANNA, 1);
+        multicast.attach(ANNA, 1, SendObserver.NONE);
         log.append(1, 100);
         log.append(1, 100_000);
         log.append(1, 100);
@@ -184,8 +180,8 @@ class TotalOrderMulticastTest {
 
     @Test
     void shouldCutAParticipantAtOnceThatWasLevelAndDoesNotKeepUp() {
-        multicast.attach(ANNA, 1);
-        multicast.attach(BEN, 1);
+        multicast.attach(ANNA, 1, SendObserver.NONE);
+        multicast.attach(BEN, 1, SendObserver.NONE);
         assertThat(links.sent).isEmpty();
         log.append(1, 10);
         multicast.committed(1);
@@ -194,7 +190,7 @@ class TotalOrderMulticastTest {
         multicast.committed(2);
 
         assertThat(cut).containsExactly(ANNA);
-        assertThat(multicast.isAttached(ANNA.peer())).isFalse();
+        assertThat(multicast.participants()).isEqualTo(1);
         assertThat(received(BEN, 1).indices).containsExactly(1L, 2L);
     }
 
@@ -202,10 +198,10 @@ class TotalOrderMulticastTest {
     void shouldLetAParticipantCatchUpAsItsWindowAllows() {
         log.append(1000, 200);
         links.room = 10;
-        multicast.attach(ANNA, 1);
+        multicast.attach(ANNA, 1, SendObserver.NONE);
         multicast.committed(1);
         assertThat(cut).isEmpty();
-        while (multicast.isAttached(ANNA.peer()) && received(ANNA, 1).indices.size() < 1000) {
+        while (multicast.participants() == 1 && received(ANNA, 1).indices.size() < 1000) {
             links.room = 50;
             multicast.onRoom(ANNA);
         }
@@ -218,7 +214,7 @@ class TotalOrderMulticastTest {
     void shouldNotServeOneWhoStandsBeforeTheLogsFirstEntry() {
         log.append(10, 10);
         log.first = 5;
-        multicast.attach(ANNA, 3);
+        multicast.attach(ANNA, 3, SendObserver.NONE);
         multicast.committed(1);
 
         assertThat(cut).containsExactly(ANNA);
@@ -227,7 +223,7 @@ class TotalOrderMulticastTest {
 
     @Test
     void shouldSkipWhatWasSeenAndAskOnceAboutAGap() throws MalformedException {
-        multicast.attach(ANNA, 1);
+        multicast.attach(ANNA, 1, SendObserver.NONE);
         for (int i = 0; i < 4; i++) {
             log.append(1, 10);
             multicast.committed(1);
@@ -252,7 +248,7 @@ class TotalOrderMulticastTest {
 
     @Test
     void shouldRefuseAnEntryThatDoesNotFollowFromTheOneBefore() throws MalformedException {
-        multicast.attach(ANNA, 1);
+        multicast.attach(ANNA, 1, SendObserver.NONE);
         log.append(1, 10);
         multicast.committed(1);
         // The same index from a diverged log.
@@ -270,7 +266,7 @@ class TotalOrderMulticastTest {
 
     @Test
     void shouldRefuseTruncatedEntriesWithASentence() {
-        multicast.attach(ANNA, 1);
+        multicast.attach(ANNA, 1, SendObserver.NONE);
         log.append(2, 10);
         multicast.committed(1);
         byte[] bytes = links.sent.get(0).message().bytes();

@@ -61,9 +61,9 @@ class SessionTableTest {
         apply(table, 2, 1, 1);
         apply(table, 1, 2, 1);
         apply(table, 3, 1, 1);
-        assertThat(table.size()).isEqualTo(2);
-        assertThat(table.knows(key(2))).isFalse();
-        assertThat(table.knows(key(1))).isTrue();
+        assertThat(table.lastSequence(key(3))).isEqualTo(1);
+        assertThat(table.lastSequence(key(2))).isZero();
+        assertThat(table.lastSequence(key(1))).isEqualTo(2);
     }
 
     @Test
@@ -125,7 +125,7 @@ class SessionTableTest {
         copy.decode(table.encode());
         assertThat(copy.encode()).isEqualTo(table.encode());
         apply(copy, 3, 1, 1);
-        assertThat(copy.knows(key(2))).isFalse();
+        assertThat(copy.lastSequence(key(2))).isZero();
     }
 
     private LogEntry apply(SessionTable table, long client, long sequence, long lowestUnanswered) {

@@ -254,10 +254,6 @@ public final class VirtualNetwork {
             return resendTimerMs;
         }
 
-        @Override public int room(NodeRef to) {
-            return 1_024;
-        }
-
         @Override public long roundTripMicros(NodeRef peer) {
             return 0;
         }

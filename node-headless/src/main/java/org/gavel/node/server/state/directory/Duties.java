@@ -87,13 +87,6 @@ public final class Duties {
                 .orElse(Duty.IDLE);
     }
 
-    /** Returns the members that wait for an assignment, in ring order. */
-    public List<NodeRef> idleNodes() {
-        return view.get().nodes().stream()
-                .filter(n -> dutyOf(n.uid()) == Duty.IDLE)
-                .toList();
-    }
-
     RingOutcome share(DirectoryCommand.Share command) {
         sharesNodes = true;
         return RingOutcome.accepted(command.type());

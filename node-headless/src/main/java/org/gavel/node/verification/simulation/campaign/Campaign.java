@@ -55,10 +55,6 @@ public final class Campaign {
     private long simulatedMs;
     private volatile boolean stopped;
 
-    public Campaign(CampaignSettings settings, Listener listener) {
-        this(settings, listener, Run::of);
-    }
-
     /** @param runs plays a spec, called from several threads: {@link Run#of}, or what looks on it */
     public Campaign(CampaignSettings settings, Listener listener, Function<RunSpec, RunResult> runs) {
         this.settings = settings;

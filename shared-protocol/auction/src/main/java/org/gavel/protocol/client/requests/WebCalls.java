@@ -66,12 +66,10 @@ public final class WebCalls {
         return directory.readCurrent();
     }
 
-    /** Gives a new guest the next paddle. If the token is known, it returns that token's guest and changes nothing. */
-    public CompletableFuture<WebGuest> checkIn(String guestName, String token) {
-        return checkIn(guestName, token, GuestContact.NONE);
-    }
-
-    /** Checks a guest in, and keeps the contact details of a new one for the staff. */
+    /**
+     * Gives a new guest the next paddle, and keeps the contact details for the staff. If the token is known, it returns
+     * that token's guest and changes nothing.
+     */
     public CompletableFuture<WebGuest> checkIn(String guestName, String token, GuestContact contact) {
         return callWithToken(
                 RequestKind.CHECK_IN,

@@ -134,17 +134,10 @@ public final class FileStore implements Store, AutoCloseable {
         this.onFailure = onFailure;
     }
 
-    /** Opens a store with the given disk operations, which lets tests simulate the disk. */
-    public static FileStore open(
-            Path directory, Fsync disk, Executor hostThread, Consumer<String> onDamage, Consumer<IOException> onFailure)
-            throws IOException {
-        return open(directory, null, disk, hostThread, onDamage, onFailure);
-    }
-
     /**
      * Opens a store that detects logs restored from a backup.
      *
-     * @param checkpoint is kept outside the directory
+     * @param checkpoint is kept outside the directory; with null, restored logs are not detected
      * @param onFailure also receives a {@link StoreReplacedException} if files are taken away while the store is open
      * @throws StoreReplacedException if the logs are older than the checkpoint, or belong to another store
      */

@@ -142,7 +142,8 @@ class FileReuseTest {
 
     @Test
     void shouldKeepASpareFileForABusyGroupUntilAPurge() throws Exception {
-        try (FileStore store = FileStore.open(folder, UNFORCED, Runnable::run, Assertions::fail, Assertions::fail)) {
+        try (FileStore store =
+                FileStore.open(folder, null, UNFORCED, Runnable::run, Assertions::fail, Assertions::fail)) {
             CompletableFuture<Void> stored = new CompletableFuture<>();
             store.storeEntries(7, 1, List.of(new byte[(int) FileStore.REWRITE_BYTES]), () -> {});
             store.storeSnapshot(7, 1, new byte[1], () -> stored.complete(null));
@@ -156,7 +157,8 @@ class FileReuseTest {
 
     @Test
     void shouldCompleteAPurgeOnlyWhenNoSpareFileIsLeft() throws Exception {
-        try (FileStore store = FileStore.open(folder, UNFORCED, Runnable::run, Assertions::fail, Assertions::fail)) {
+        try (FileStore store =
+                FileStore.open(folder, null, UNFORCED, Runnable::run, Assertions::fail, Assertions::fail)) {
             Files.writeString(spare(), "Another program held this file when its log was deleted.");
             CompletableFuture<Boolean> left = new CompletableFuture<>();
 
@@ -171,7 +173,7 @@ class FileReuseTest {
         Files.writeString(spare(), "Its log was set aside.");
         Files.writeString(folder.resolve("group-7.log.new"), "This was a spare file.");
 
-        FileStore.open(folder, Fsync.SYSTEM, Runnable::run, Assertions::fail, Assertions::fail)
+        FileStore.open(folder, null, Fsync.SYSTEM, Runnable::run, Assertions::fail, Assertions::fail)
                 .close();
 
         assertThat(folder.toFile().list()).containsExactly(FileStore.FACTS_FILE);
@@ -203,7 +205,8 @@ class FileReuseTest {
         try (JournalReader reader = JournalReader.open(log())) {
             assertThat(readAll(reader)).containsExactly("three");
         }
-        try (FileStore store = FileStore.open(folder, Fsync.SYSTEM, Runnable::run, damage -> {}, Assertions::fail)) {
+        try (FileStore store =
+                FileStore.open(folder, null, Fsync.SYSTEM, Runnable::run, damage -> {}, Assertions::fail)) {
             assertThat(store.fact("any")).isEmpty();
         }
     }

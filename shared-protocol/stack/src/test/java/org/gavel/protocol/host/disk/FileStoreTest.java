@@ -34,6 +34,7 @@ class FileStoreTest {
     private FileStore open() throws IOException {
         return FileStore.open(
                 directory,
+                null,
                 Fsync.SYSTEM,
                 completions::add,
                 damages::add,
@@ -162,7 +163,8 @@ class FileStoreTest {
     @Test
     void shouldAcknowledgeAWriteBeforeItPreallocates() throws Exception {
         List<Long> sizes = new ArrayList<>();
-        try (FileStore store = FileStore.open(directory, Fsync.SYSTEM, Runnable::run, damages::add, Assertions::fail)) {
+        try (FileStore store =
+                FileStore.open(directory, null, Fsync.SYSTEM, Runnable::run, damages::add, Assertions::fail)) {
             store.storeEntries(
                     GROUP,
                     1,
@@ -177,7 +179,8 @@ class FileStoreTest {
     @Test
     void shouldReportAPreallocationToTheMeter() throws Exception {
         long[] meteredGrowth = {0};
-        try (FileStore store = FileStore.open(directory, Fsync.SYSTEM, Runnable::run, damages::add, Assertions::fail)) {
+        try (FileStore store =
+                FileStore.open(directory, null, Fsync.SYSTEM, Runnable::run, damages::add, Assertions::fail)) {
             store.measure(new DiskMeter() {
                 @Override
                 public void onWriteStarted() {
@@ -409,7 +412,7 @@ class FileStoreTest {
         }
         WindowsDisk disk = new WindowsDisk(0);
 
-        try (FileStore again = FileStore.open(directory, disk, completions::add, damages::add, failure -> {})) {
+        try (FileStore again = FileStore.open(directory, null, disk, completions::add, damages::add, failure -> {})) {
             assertThat(texts(again.recover(GROUP).orElseThrow())).containsExactly("one", "two", "three");
         }
         assertThat(disk.events()).contains("move node.log", "move group-7.log");

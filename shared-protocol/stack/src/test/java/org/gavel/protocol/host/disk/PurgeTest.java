@@ -23,7 +23,7 @@ class PurgeTest {
     Path folder;
 
     private FileStore open() throws IOException {
-        return FileStore.open(folder, Fsync.SYSTEM, Runnable::run, problems::add, problems::add);
+        return FileStore.open(folder, null, Fsync.SYSTEM, Runnable::run, problems::add, problems::add);
     }
 
     private String everything() throws IOException {

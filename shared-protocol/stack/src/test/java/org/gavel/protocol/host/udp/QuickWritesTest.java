@@ -55,7 +55,7 @@ class QuickWritesTest implements DatagramReceiver {
                 .withListenDiscovery(false)
                 .withDaemon(true);
         DurableState.Source source = hostThread -> {
-            store = FileStore.open(directory, this::force, hostThread, damage -> {}, failures::add);
+            store = FileStore.open(directory, null, this::force, hostThread, damage -> {}, failures::add);
             return store;
         };
         host = UdpHost.open(settings, new DurableState(source, 1)).start(this);
@@ -119,7 +119,8 @@ class QuickWritesTest implements DatagramReceiver {
 
     private List<Long> entriesAfterRestart() throws IOException {
         stop();
-        try (FileStore again = FileStore.open(directory, Fsync.SYSTEM, Runnable::run, damage -> {}, failures::add)) {
+        try (FileStore again =
+                FileStore.open(directory, null, Fsync.SYSTEM, Runnable::run, damage -> {}, failures::add)) {
             return again.recover(GROUP).orElseThrow().entries().stream()
                     .map(entry -> ByteBuffer.wrap(entry).getLong())
                     .toList();
