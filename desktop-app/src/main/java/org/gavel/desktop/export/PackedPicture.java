@@ -10,7 +10,8 @@ import javafx.scene.image.Image;
 import javafx.scene.image.PixelFormat;
 
 /**
- * A picture in the compressed form that a PNG file stores.
+ * A picture in the compressed form that a PNG file stores. ImageIO would need all its pixels in memory, and a long
+ * diagram at print resolution has up to 60 million. It is also slower.
  *
  * @param rows the rows from the top, deflated (RFC 1950); each is a 0 for "no filter" followed by 8-bit red, green and
  *     blue for every pixel

@@ -13,7 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.LoggerFactory;
 
-/** Serves {@code /metrics}, {@code /healthz} and {@code /readyz} without authentication. All three are read-only. */
+/**
+ * Serves {@code /metrics}, {@code /healthz} and {@code /readyz} without authentication. All three are read-only. It
+ * uses the JDK's server, because Jetty would add about 0.2 s to the start of a node that serves no phones.
+ */
 final class MetricsPort implements AutoCloseable {
     private static final int OK = 200;
     private static final int NOT_FOUND = 404;

@@ -81,11 +81,6 @@ public sealed interface ClusterCommand extends RingCommand {
     /** Records the ring's {@link Dissolution}, after which the state accepts no users' data. */
     record Dissolve(String reason) implements ClusterCommand {
         @Override
-        public void addTo(JsonObject json) {
-            Json.add(json, "reason", reason);
-        }
-
-        @Override
         public RingOutcome applyTo(RingState ring) {
             return ring.dissolve(this);
         }

@@ -2,8 +2,12 @@ package org.gavel.protocol.ledger;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.gavel.protocol.wire.OrNull;
 
-/** What one entry of the ledger changes. {@link Changes} prepares them, and {@link EntryJson} encodes them. */
+/**
+ * What one entry of the ledger changes. {@link Changes} prepares them. {@link EntryJson} stores them under the names of
+ * their components, so renaming one changes the format.
+ */
 public sealed interface Change {
     /** Returns the bidders whom this change mentions. The ring gives none of their paddles to a new guest. */
     List<Bidder> bidders();
@@ -21,7 +25,8 @@ public sealed interface Change {
      * @param secondChance whether the lot goes to a bidder of its {@link SecondChances ranking}, or null if the entry
      *     does not say, as before log format 20
      */
-    record Correction(Hammer hammer, Bidder buyer, Long priceCents, Boolean secondChance) implements Change {
+    record Correction(Hammer hammer, @OrNull Bidder buyer, @OrNull Long priceCents, @OrNull Boolean secondChance)
+            implements Change {
         @Override
         public List<Bidder> bidders() {
             return Stream.ofNullable(buyer).toList();

@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.gavel.protocol.auction.AuctionTerms;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.money.Money;
@@ -43,97 +44,26 @@ public final class EntryJson {
     }
 
     public static JsonObject toJson(Change change) {
-        if (change instanceof Change.Correction it) {
-            return Json.object(
-                    "kind",
-                    "correction",
-                    "hammer",
-                    toJson(it.hammer()),
-                    "buyer",
-                    it.buyer() == null ? null : toJson(it.buyer()),
-                    "priceCents",
-                    it.priceCents(),
-                    "secondChance",
-                    it.secondChance());
-        } else if (change instanceof Change.Voiding it) {
-            return Json.object("kind", "void", "hammer", toJson(it.hammer()));
-        } else if (change instanceof Change.PaperBid it) {
-            return Json.object(
-                    "kind",
-                    "paper-bid",
-                    "hammer",
-                    toJson(it.hammer()),
-                    "bidder",
-                    toJson(it.bidder()),
-                    "cents",
-                    it.cents(),
-                    "behindCents",
-                    it.behindCents() == 0 ? null : it.behindCents());
-        } else if (change instanceof Change.Naming it) {
-            return Json.object(
-                    "kind",
-                    "naming",
-                    "names",
-                    Json.array(it.names(), one -> Json.object("bidder", toJson(one.bidder()), "name", one.name())));
-        } else if (change instanceof Change.Charge it) {
-            return Json.object(
-                    "kind",
-                    "charge",
-                    "guest",
-                    toJson(it.guest()),
-                    "title",
-                    it.title(),
-                    "amount",
-                    toJson(it.amount()),
-                    "asked",
-                    it.isAsked() ? null : false);
-        } else if (change instanceof Change.Payment it) {
-            return Json.object(
-                    "kind",
-                    "payment",
-                    "guest",
-                    toJson(it.guest()),
-                    "method",
-                    it.method().word(),
-                    "amounts",
-                    Json.array(it.amounts(), EntryJson::toJson),
-                    "seen",
-                    it.seen());
-        } else if (change instanceof Change.Collection it) {
-            return Json.object(
-                    "kind", "collection", "guest", toJson(it.guest()), "lots", Json.array(it.lots(), lot -> lot));
-        } else if (change instanceof Change.Exclusion it) {
+        if (change instanceof Change.Exclusion it) {
             return Json.object("kind", it.excluded() ? "exclusion" : "inclusion", "saleId", it.saleId());
-        } else if (change instanceof Change.Cancellation it) {
-            return Json.object("kind", "cancellation", "saleId", it.saleId());
-        } else if (change instanceof Change.Merge it) {
-            return Json.object("kind", "merge", "from", toJson(it.from()), "into", toJson(it.into()));
-        } else if (change instanceof Change.Title it) {
-            return Json.object("kind", "title", "title", it.title());
         }
-        return Json.object("kind", "reversal", "number", ((Change.Reversal) change).number());
+        JsonObject json = Json.addComponents(Json.object("kind", kind(change)), (Record) change);
+        if (change instanceof Change.PaperBid it && it.behindCents() == 0) {
+            json.remove("behindCents");
+        } else if (change instanceof Change.Charge it) {
+            json.remove("isAsked");
+            Json.add(json, "asked", it.isAsked() ? null : false);
+        }
+        return json;
     }
 
-    private static JsonObject toJson(Hammer it) {
-        return Json.object(
-                "saleId",
-                it.saleId(),
-                "lot",
-                it.lot(),
-                "count",
-                it.count(),
-                "buyer",
-                it.buyer().toString(),
-                "priceCents",
-                it.priceCents());
-    }
-
-    private static JsonObject toJson(Bidder it) {
-        return Json.object("saleId", it.saleId(), "id", it.id().toString(), "paddle", it.paddle(), "name", it.name());
-    }
-
-    private static JsonObject toJson(Amount it) {
-        return Json.object("cents", it.cents(), "currency", it.currency());
+    private static String kind(Change change) {
+        if (change instanceof Change.Voiding) {
+            return "void";
+        }
+        return change instanceof Change.PaperBid
+                ? "paper-bid"
+                : change.getClass().getSimpleName().toLowerCase(Locale.ROOT);
     }
 
     public static LedgerEntry entry(JsonFields json) throws MalformedException {

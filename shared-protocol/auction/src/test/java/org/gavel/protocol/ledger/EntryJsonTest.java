@@ -1,5 +1,6 @@
 package org.gavel.protocol.ledger;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.charset.StandardCharsets;
@@ -7,8 +8,9 @@ import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that malformed entries are refused. {@link Evening} checks that valid ones survive the codec. */
+/** Tests the stored form of entries, and that malformed ones are refused. */
 class EntryJsonTest {
     @ParameterizedTest
     @CsvSource(
@@ -32,11 +34,45 @@ class EntryJsonTest {
             {'kind':'collection',GUEST,'lots':[null]}                                   | lot
             """)
     void shouldRefuseAMalformedEntry(String json, String complaint) {
-        byte[] bytes = json.replace("GUEST", "'guest':{'saleId':'a','id':'1','paddle':1,'name':''}")
-                .replace('\'', '"')
-                .getBytes(StandardCharsets.UTF_8);
-        assertThatThrownBy(() -> EntryJson.change(JsonFields.parse(bytes, "the entry")))
+        assertThatThrownBy(() -> read(json))
                 .isInstanceOf(MalformedException.class)
                 .hasMessageContaining(complaint);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'kind':'correction',HAMMER,'priceCents':4}",
+                "{'kind':'correction',HAMMER,'buyer':BIDDER,'secondChance':true}",
+                "{'kind':'void',HAMMER}",
+                "{'kind':'paper-bid',HAMMER,'bidder':BIDDER,'cents':4}",
+                "{'kind':'paper-bid',HAMMER,'bidder':BIDDER,'cents':4,'behindCents':2}",
+                "{'kind':'naming','names':[{'bidder':BIDDER,'name':'Anna'}]}",
+                "{'kind':'charge',GUEST,'title':'Tea','amount':{'cents':5,'currency':''}}",
+                "{'kind':'charge',GUEST,'title':'Tea','amount':{'cents':5,'currency':''},'asked':false}",
+                "{'kind':'payment',GUEST,'method':'cash','amounts':[{'cents':5,'currency':'EUR'}],'seen':2}",
+                "{'kind':'collection',GUEST,'lots':['a/1']}",
+                "{'kind':'exclusion','saleId':'a'}",
+                "{'kind':'inclusion','saleId':'a'}",
+                "{'kind':'cancellation','saleId':'a'}",
+                "{'kind':'merge','from':BIDDER,'into':BIDDER}",
+                "{'kind':'title','title':'Gala'}",
+                "{'kind':'reversal','number':1}"
+            })
+    void shouldWriteAnEntryAsEarlierVersionsStoredIt(String json) throws MalformedException {
+        assertThat(EntryJson.toJson(read(json))).hasToString(expand(json));
+    }
+
+    private static Change read(String json) throws MalformedException {
+        return EntryJson.change(JsonFields.parse(expand(json).getBytes(StandardCharsets.UTF_8), "the entry"));
+    }
+
+    private static String expand(String json) {
+        return json.replace("GUEST", "'guest':BIDDER")
+                .replace("BIDDER", "{'saleId':'a','id':'0000000000000001','paddle':1,'name':''}")
+                .replace(
+                        "HAMMER",
+                        "'hammer':{'saleId':'a','lot':'1','count':3,'buyer':'00000000000000b2','priceCents':9}")
+                .replace('\'', '"');
     }
 }

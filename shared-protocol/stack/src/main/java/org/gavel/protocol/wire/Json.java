@@ -5,12 +5,18 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import com.google.gson.JsonSerializer;
 import java.util.Collection;
 import java.util.function.Function;
 
-/** Builds JSON objects that do not correspond to a record. {@link JsonFields} reads them. */
+/** Builds JSON objects from named values and from records. {@link JsonFields} reads them. */
 public final class Json {
     private static final Gson GSON = new Gson();
+    private static final Gson RECORDS = ScalarJson.gson()
+            .newBuilder()
+            .registerTypeHierarchyAdapter(Worded.class, (JsonSerializer<Worded>)
+                    (constant, type, context) -> new JsonPrimitive(constant.word()))
+            .create();
 
     private Json() {}
 
@@ -30,6 +36,15 @@ public final class Json {
                 json.add((String) fields[i], element(fields[i + 1]));
             }
         }
+        return json;
+    }
+
+    /**
+     * Appends a record's components under their own names, as a message writes them, and a {@link Worded} constant as
+     * its word. Records within it are written in the same way, even if they have a format of their own.
+     */
+    public static JsonObject addComponents(JsonObject json, Record record) {
+        json.asMap().putAll(RECORDS.toJsonTree(record).getAsJsonObject().asMap());
         return json;
     }
 

@@ -27,8 +27,12 @@ public interface RingCommand {
         return JsonFields.bytes(json);
     }
 
-    /** Adds the command's fields. */
-    default void addTo(JsonObject json) {}
+    /**
+     * Adds the command's fields. Unless this is overridden, they are the record's components, under their own names.
+     */
+    default void addTo(JsonObject json) {
+        Json.addComponents(json, (Record) this);
+    }
 
     /** Returns true if the command stores something that a user has entered, and that must not be lost. */
     default boolean isUsersData() {

@@ -135,11 +135,6 @@ public sealed interface DirectoryCommand extends RingCommand {
      */
     record Elect(String auctionId) implements DirectoryCommand {
         @Override
-        public void addTo(JsonObject json) {
-            Json.add(json, "auctionId", auctionId);
-        }
-
-        @Override
         public RingOutcome applyTo(DirectoryState directory) {
             return directory.lifecycle().elect(this);
         }
@@ -149,20 +144,6 @@ public sealed interface DirectoryCommand extends RingCommand {
      * Records the auctioneer of an epoch, unless a later one is known. An empty list leaves the members as they are.
      */
     record Activated(String auctionId, long epoch, Uid active, List<Uid> members) implements DirectoryCommand {
-        @Override
-        public void addTo(JsonObject json) {
-            Json.add(
-                    json,
-                    "auctionId",
-                    auctionId,
-                    "epoch",
-                    epoch,
-                    "active",
-                    active.toString(),
-                    "members",
-                    Json.array(members, Uid::toString));
-        }
-
         @Override
         public RingOutcome applyTo(DirectoryState directory) {
             return directory.lifecycle().activate(this);
@@ -184,11 +165,6 @@ public sealed interface DirectoryCommand extends RingCommand {
 
     /** Gives up an assignment whose nodes were never told to elect, so that its item is available again. */
     record Lapse(String auctionId, String reason) implements DirectoryCommand {
-        @Override
-        public void addTo(JsonObject json) {
-            Json.add(json, "auctionId", auctionId, "reason", reason);
-        }
-
         @Override
         public RingOutcome applyTo(DirectoryState directory) {
             return directory.lifecycle().lapse(this);
@@ -224,11 +200,6 @@ public sealed interface DirectoryCommand extends RingCommand {
     /** Copies the title that a clerk has given a sale from the sale's log into the directory, for lists. */
     record Retitle(String auctionId, String title) implements DirectoryCommand {
         @Override
-        public void addTo(JsonObject json) {
-            Json.add(json, "auctionId", auctionId, "title", title);
-        }
-
-        @Override
         public RingOutcome applyTo(DirectoryState directory) {
             return directory.lifecycle().retitle(this);
         }
@@ -237,11 +208,6 @@ public sealed interface DirectoryCommand extends RingCommand {
     /** Makes an item available at an operator's request, whatever became of its auction. */
     record Release(String itemId, String requestId) implements DirectoryCommand, RequestedCommand {
         @Override
-        public void addTo(JsonObject json) {
-            Json.add(json, "itemId", itemId, "requestId", requestId);
-        }
-
-        @Override
         public RingOutcome applyTo(DirectoryState directory) {
             return directory.release(this);
         }
@@ -249,11 +215,6 @@ public sealed interface DirectoryCommand extends RingCommand {
 
     /** Makes a settled auction's nodes idle again. */
     record Freed(String auctionId) implements DirectoryCommand {
-        @Override
-        public void addTo(JsonObject json) {
-            Json.add(json, "auctionId", auctionId);
-        }
-
         @Override
         public RingOutcome applyTo(DirectoryState directory) {
             return directory.lifecycle().free(this);

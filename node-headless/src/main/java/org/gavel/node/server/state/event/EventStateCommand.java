@@ -116,11 +116,6 @@ public sealed interface EventStateCommand extends RingCommand {
         }
 
         @Override
-        public void addTo(JsonObject json) {
-            Json.add(json, "requestId", requestId, "paddles", Json.array(paddles, Uid::toString));
-        }
-
-        @Override
         public RingOutcome applyTo(EventState event) {
             return event.reserve(this);
         }
@@ -174,11 +169,6 @@ public sealed interface EventStateCommand extends RingCommand {
 
     /** Takes nodes that no group needs any more out of the event's profile, so that their computers stop them. */
     record Retire(List<Uid> nodes) implements EventStateCommand {
-        @Override
-        public void addTo(JsonObject json) {
-            Json.add(json, "nodes", Json.array(nodes, Uid::toString));
-        }
-
         @Override
         public RingOutcome applyTo(EventState event) {
             return event.retire(this);
