@@ -49,14 +49,14 @@ class ReportedGroupTest {
     void shouldReserveAReplacementUntilTheActiveNamesIt() {
         claimed();
         assertThat(lab.say(new DirectoryCommand.Members("lamp-1", RingLab.nodes(3, 4, 5, 6))).accepted()).isTrue();
-        assertThat(lab.state.duties().dutyOf(new Uid(6))).isEqualTo(Duty.FOLLOWER);
-        assertThat(lab.state.duties().dutyOf(new Uid(2))).as("left out").isEqualTo(Duty.IDLE);
+        assertThat(lab.dutyOf(new Uid(6))).isEqualTo(Duty.FOLLOWER);
+        assertThat(lab.dutyOf(new Uid(2))).as("left out").isEqualTo(Duty.IDLE);
         List<Uid> old = List.of(new Uid(5), new Uid(4), new Uid(3));
         lab.say(new DirectoryCommand.Activated("lamp-1", 1, new Uid(5), old));
-        assertThat(lab.state.duties().dutyOf(new Uid(6))).as("a report from before the reservation does not free it").isEqualTo(Duty.FOLLOWER);
+        assertThat(lab.dutyOf(new Uid(6))).as("a report from before the reservation does not free it").isEqualTo(Duty.FOLLOWER);
         lab.say(new DirectoryCommand.Activated("lamp-1", 1, new Uid(5), List.of(new Uid(5), new Uid(4), new Uid(3), new Uid(6))));
         lab.say(new DirectoryCommand.Activated("lamp-1", 1, new Uid(5), old));
-        assertThat(lab.state.duties().dutyOf(new Uid(6))).as("named once, then left out by its active").isEqualTo(Duty.IDLE);
+        assertThat(lab.dutyOf(new Uid(6))).as("named once, then left out by its active").isEqualTo(Duty.IDLE);
     }
 
     @Test
@@ -65,8 +65,8 @@ class ReportedGroupTest {
         lab.say(new DirectoryCommand.Members("lamp-1", RingLab.nodes(2, 3, 5, 6)));
         List<Uid> group = List.of(new Uid(2), new Uid(3), new Uid(4));
         assertThat(lab.say(new DirectoryCommand.Activated("lamp-1", 2, new Uid(4), group)).accepted()).as("left out, and elected meanwhile").isTrue();
-        assertThat(lab.state.duties().dutyOf(new Uid(4))).isEqualTo(Duty.ACTIVE);
-        assertThat(lab.state.duties().dutyOf(new Uid(6))).as("still on its way in").isEqualTo(Duty.FOLLOWER);
+        assertThat(lab.dutyOf(new Uid(4))).isEqualTo(Duty.ACTIVE);
+        assertThat(lab.dutyOf(new Uid(6))).as("still on its way in").isEqualTo(Duty.FOLLOWER);
         lab.say(RingLab.claim("globe", "r2", 7, 8, 9));
         assertThat(lab.say(new DirectoryCommand.Activated("lamp-1", 3, new Uid(7), List.of(new Uid(7)))).reason()).contains("globe-2");
     }

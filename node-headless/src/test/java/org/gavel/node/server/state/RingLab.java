@@ -11,6 +11,7 @@ import org.gavel.node.server.state.directory.ResultLimits;
 import org.gavel.node.server.state.items.ItemCommand;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.auction.Standing;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
@@ -83,6 +84,14 @@ final class RingLab {
         LogEntry config = entry(++index, LogEntry.Kind.CONFIG, body.getBytes(StandardCharsets.UTF_8));
         state.apply(config);
         return config;
+    }
+
+    /** Returns a member's duty. A manager that also serves an auction counts as the manager. */
+    Duty dutyOf(Uid uid) {
+        if (uid.equals(state.view().inm())) {
+            return Duty.INM;
+        }
+        return state.duties().auctionOf(uid).map(e -> e.group().active().equals(uid) ? Duty.ACTIVE : Duty.FOLLOWER).orElse(Duty.IDLE);
     }
 
     RingOutcome say(RingCommand command) {

@@ -208,12 +208,12 @@ class RingStateTest {
     @Test
     void shouldDeriveDutiesFromViewAndDirectory() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
-        assertThat(ring.duties().dutyOf(new Uid(5))).as("before an active is known").isEqualTo(Duty.FOLLOWER);
+        assertThat(lab.dutyOf(new Uid(5))).as("before an active is known").isEqualTo(Duty.FOLLOWER);
         run("lamp-1", 5);
-        assertThat(ring.duties().dutyOf(new Uid(1))).isEqualTo(Duty.INM);
-        assertThat(ring.duties().dutyOf(new Uid(5))).isEqualTo(Duty.ACTIVE);
-        assertThat(ring.duties().dutyOf(new Uid(2))).isEqualTo(Duty.FOLLOWER);
-        assertThat(ring.duties().dutyOf(new Uid(6))).isEqualTo(Duty.IDLE);
+        assertThat(lab.dutyOf(new Uid(1))).isEqualTo(Duty.INM);
+        assertThat(lab.dutyOf(new Uid(5))).isEqualTo(Duty.ACTIVE);
+        assertThat(lab.dutyOf(new Uid(2))).isEqualTo(Duty.FOLLOWER);
+        assertThat(lab.dutyOf(new Uid(6))).isEqualTo(Duty.IDLE);
         assertThat(ring.duties().availableNodes()).isEqualTo(RingLab.nodes(6, 7, 8, 9));
         assertThat(ring.duties().auctionOf(new Uid(2)).orElseThrow().auctionId()).isEqualTo("lamp-1");
     }
@@ -224,7 +224,7 @@ class RingStateTest {
         run("lamp-1", 5);
         assertThat(lab.say(new DirectoryCommand.Freed("lamp-1")).reason()).contains("needed");
         lab.say(new DirectoryCommand.Settle("lamp-1", RingLab.closed(true), ""));
-        assertThat(ring.duties().dutyOf(new Uid(2))).as("keeps its log until it is freed").isEqualTo(Duty.FOLLOWER);
+        assertThat(lab.dutyOf(new Uid(2))).as("keeps its log until it is freed").isEqualTo(Duty.FOLLOWER);
         assertThat(lab.say(new DirectoryCommand.Freed("lamp-1")).accepted()).isTrue();
         assertThat(lab.say(new DirectoryCommand.Freed("lamp-1")).repeat()).isTrue();
         assertThat(ring.duties().availableNodes()).hasSize(8);
@@ -261,7 +261,7 @@ class RingStateTest {
     void shouldCallARestartedNodeIdle() {
         lab.say(RingLab.claim("lamp", "r1", 2, 3, 4, 5));
         lab.install(RingViews.with(ring.view(), List.of(new Member(RingLab.node(2, 2), 9))).next(1, new Uid(1)));
-        assertThat(ring.duties().dutyOf(new Uid(2))).isEqualTo(Duty.IDLE);
+        assertThat(lab.dutyOf(new Uid(2))).isEqualTo(Duty.IDLE);
         assertThat(ring.duties().availableNodes()).contains(RingLab.node(2, 2));
     }
 

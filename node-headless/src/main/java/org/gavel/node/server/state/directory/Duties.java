@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.gavel.node.server.state.command.RingOutcome;
-import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ring.Member;
@@ -73,18 +72,6 @@ public final class Duties {
                 .filter(n -> !n.uid().equals(view.get().inm())
                         && busyElsewhere(n, null).isEmpty())
                 .toList();
-    }
-
-    /**
-     * Returns a member's duty. A manager that also serves an auction, for want of idle nodes, counts as the manager.
-     */
-    public Duty dutyOf(Uid uid) {
-        if (uid.equals(view.get().inm())) {
-            return Duty.INM;
-        }
-        return auctionOf(uid)
-                .map(e -> e.group().active().equals(uid) ? Duty.ACTIVE : Duty.FOLLOWER)
-                .orElse(Duty.IDLE);
     }
 
     RingOutcome share(DirectoryCommand.Share command) {
