@@ -1,5 +1,6 @@
 package org.gavel.node.text;
 
+import java.util.function.IntFunction;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
@@ -8,6 +9,7 @@ import org.gavel.protocol.wire.MalformedException;
  */
 final class JsonTidier {
     private final char[] text;
+    private final IntFunction<String> place;
     private int at;
     /** The position of the last comma that no value has followed yet, or -1. */
     private int lastComma = -1;
@@ -17,7 +19,9 @@ final class JsonTidier {
      */
     private boolean begun;
 
-    JsonTidier(String text) {
+    /** Creates a tidier whose errors call a line, given by its number, what {@code place} returns. */
+    JsonTidier(String text, IntFunction<String> place) {
+        this.place = place;
         this.text = text.toCharArray();
     }
 
@@ -54,11 +58,11 @@ final class JsonTidier {
             endLine();
         } else if ("'`\u2018\u2019\u201a\u201c\u201d\u201e\u00ab\u00bb".indexOf(c) >= 0) {
             throw new MalformedException(
-                    "line " + line(at) + " is not valid JSON: replace the quote " + c + " with a straight quote (\")");
+                    place.apply(line(at)) + " is not valid JSON: replace the quote " + c + " with a straight quote (\")");
         } else if (!Character.isWhitespace(c)) {
             begun |= c == '[' || c == '{';
             if (!begun) {
-                throw new MalformedException("line " + line(at) + " is not valid JSON");
+                throw new MalformedException(place.apply(line(at)) + " is not valid JSON");
             }
             lastComma = -1;
         }
@@ -85,7 +89,7 @@ final class JsonTidier {
             at += text[at] == '\\' ? 2 : 1;
         }
         if (at >= text.length || text[at] != '"') {
-            throw new MalformedException("line " + line(start)
+            throw new MalformedException(place.apply(line(start))
                     + " is not valid JSON: a quote is not closed (write a line break inside a string as \\n)");
         }
         at++;

@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
@@ -27,11 +28,13 @@ public final class SavedJson {
     /** A program that reads numbers as 64-bit floating-point values preserves only this many digits. */
     private static final int DIGITS_OF_A_DOUBLE = 15;
 
+    private static final IntFunction<String> NUMBERED = line -> "line " + line;
+
     private final JsonElement root;
     private final Map<JsonObject, Set<String>> duplicates = new IdentityHashMap<>();
 
-    private SavedJson(String text, boolean oneLine) throws MalformedException {
-        String tidy = new JsonTidier(text).tidy();
+    private SavedJson(String text, IntFunction<String> place) throws MalformedException {
+        String tidy = new JsonTidier(text, place).tidy();
         if (tidy.isBlank()) {
             throw new MalformedException("it is empty");
         }
@@ -42,7 +45,7 @@ public final class SavedJson {
             // This rejects any trailing content.
             in.peek();
         } catch (JsonParseException | IOException e) {
-            throw new MalformedException(describe(e, oneLine), e);
+            throw new MalformedException(describe(e, place), e);
         }
     }
 
@@ -52,12 +55,12 @@ public final class SavedJson {
      * @throws MalformedException with a clause that names the line, such as 'line 60 is not valid JSON'
      */
     public static SavedJson read(String text) throws MalformedException {
-        return new SavedJson(text, false);
+        return new SavedJson(text, NUMBERED);
     }
 
     /** Parses a document, and treats a duplicate field as an error. */
     public static JsonElement parse(String text) throws MalformedException {
-        return new SavedJson(text, false).rootWithoutDuplicates();
+        return new SavedJson(text, NUMBERED).rootWithoutDuplicates();
     }
 
     private JsonElement rootWithoutDuplicates() throws MalformedException {
@@ -75,7 +78,7 @@ public final class SavedJson {
 
     /** Parses one line of a JSON Lines file like {@link #parse}. The caller adds the line number to any error. */
     public static JsonElement parseLine(String text) throws MalformedException {
-        return new SavedJson(text, true).rootWithoutDuplicates();
+        return new SavedJson(text, line -> line == 1 ? "this" : NUMBERED.apply(line)).rootWithoutDuplicates();
     }
 
     public JsonElement root() {
@@ -141,18 +144,18 @@ public final class SavedJson {
     }
 
     /** Converts the parser's message for the user, keeping only the line number. */
-    private static String describe(Exception e, boolean oneLine) {
+    private static String describe(Exception e, IntFunction<String> place) {
         String message = String.valueOf(e.getMessage());
         if (!message.contains(" at line ")) {
             return message;
         }
         return message.contains("End of input")
                 ? "it ends too early: a bracket is not closed"
-                : (oneLine ? "this" : "line " + line(message)) + " is not valid JSON";
+                : place.apply(line(message)) + " is not valid JSON";
     }
 
     /** Extracts the line number from '... at line 3 column 7 path $'. */
-    private static String line(String location) {
-        return location.replaceFirst("(?s).* at line (\\d+).*", "$1");
+    private static int line(String location) {
+        return Integer.parseInt(location.replaceFirst("(?s).*? at line (\\d+).*", "$1"));
     }
 }
