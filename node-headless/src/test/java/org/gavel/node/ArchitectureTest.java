@@ -34,7 +34,7 @@ class ArchitectureTest {
     private static final List<String> ROOMS = List.of("text", "identity", "wire", "seal", "host", "link", "multicast", "discovery", "heartbeat", "ring",
             "election", "replication", "context", "membership", "api", "money", "notation", "messages", "auction", "ledger", "web", "client", "monitor", "explain");
     private static final String TRACE_EVENT = PROTOCOL + "trace.TraceEvent";
-    private static final String TRACE_KIND = PROTOCOL + "trace.TraceKind";
+    private static final Set<String> TRACE_EVENT_PARTS = Set.of(TRACE_EVENT, PROTOCOL + "trace.TraceKind", PROTOCOL + "trace.TraceSource", PROTOCOL + "trace.TraceProtocol");
 
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -64,7 +64,7 @@ class ArchitectureTest {
             String[] above = ROOMS.subList(i + 1, ROOMS.size()).stream().map(room -> PROTOCOL + room + "..").toArray(String[]::new);
             if (above.length > 0) {
                 noClasses().that().resideInAPackage(PROTOCOL + ROOMS.get(i) + "..").should()
-                        .dependOnClassesThat(resideInAnyPackage(above).and(DescribedPredicate.not(named("TraceEvent", Set.of(TRACE_EVENT, TRACE_KIND)))))
+                        .dependOnClassesThat(resideInAnyPackage(above).and(DescribedPredicate.not(named("TraceEvent", TRACE_EVENT_PARTS))))
                         .allowEmptyShould(true).because("imports run upwards: " + ROOMS).check(CLASSES);
             }
         }
@@ -75,8 +75,8 @@ class ArchitectureTest {
         noClasses().that().haveFullyQualifiedName(TRACE_EVENT).should()
                 .dependOnClassesThat(resideInAnyPackage("org.gavel..").and(DescribedPredicate.not(resideInAnyPackage(PROTOCOL + "identity")))
                         .and(DescribedPredicate.not(describe("its values", c -> c.getName().matches(PROTOCOL + "wire.(Finding|FailureCause|Worded|ElectionRecord.*|Succession)"))))
-                        .and(DescribedPredicate.not(describe("itself", c -> c.getName().startsWith(TRACE_EVENT) || c.getName().equals(TRACE_KIND)))))
-                .because("it and its kind are the only classes of trace that lower layers use").check(CLASSES);
+                        .and(DescribedPredicate.not(describe("itself", c -> c.getName().startsWith(TRACE_EVENT) || TRACE_EVENT_PARTS.contains(c.getName())))))
+                .because("it, its kind and its source are the only classes of trace that lower layers use").check(CLASSES);
     }
 
     @Test
@@ -86,7 +86,7 @@ class ArchitectureTest {
         noClasses().that().resideInAPackage(PROTOCOL + "auction").should().dependOnClassesThat(resideInAnyPackage(PROTOCOL + "auction.*")
                 .and(DescribedPredicate.not(resideInAnyPackage(PROTOCOL + "auction.codec")))).check(CLASSES);
         slices().matching("org.gavel.protocol.(*)..").should().beFreeOfCycles()
-                .ignoreDependency(DescribedPredicate.alwaysTrue(), named("TraceEvent", Set.of(TRACE_EVENT, TRACE_KIND))).check(CLASSES);
+                .ignoreDependency(DescribedPredicate.alwaysTrue(), named("TraceEvent", TRACE_EVENT_PARTS)).check(CLASSES);
     }
 
     /** The sources are read, because the compiler inlines constants and so hides an import that serves only one. */

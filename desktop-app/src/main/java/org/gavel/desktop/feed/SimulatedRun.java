@@ -22,11 +22,13 @@ import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.monitor.ClusterWatcher;
 import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.WatchListener;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /**
  * A simulated cluster with the app's watcher and clients in it. The seed and the actions of a {@link RunScript}
@@ -250,8 +252,8 @@ final class SimulatedRun {
 
     /** Passes on the nodes' events, and leaves out those of the app's own client and watcher. */
     private void onTrace(TraceEvent event) {
-        if (!event.protocol().equals("client")
-                && !event.protocol().equals("monitor")
+        if (!event.isFrom(AuctionTraceSource.CLIENT)
+                && !event.isFrom(TraceProtocol.MONITOR)
                 && !event.node().isNobody()) {
 
             buffer.events(List.of(event), 0);

@@ -7,7 +7,9 @@ import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.client.status.KeptDownNode;
 import org.gavel.protocol.monitor.DownCause;
+import org.gavel.protocol.monitor.NodePhase;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.replication.GroupStatus;
 import org.gavel.protocol.wire.InjectedFault;
 
 /** Makes reports for the nodes that the app knows only from others. */
@@ -27,7 +29,7 @@ public final class UnheardNodes {
             null,
             0);
     private static final NodeStatus.LogStatus NO_LOG =
-            new NodeStatus.LogStatus("follower", 0, 0, 0, List.of(), "", null, null);
+            new NodeStatus.LogStatus(GroupStatus.Role.FOLLOWER, 0, 0, 0, List.of(), "", null, null);
 
     private UnheardNodes() {}
 
@@ -76,8 +78,8 @@ public final class UnheardNodes {
                 node.name(),
                 node.address(),
                 node.incarnation(),
-                "member",
-                node.role().word(),
+                NodePhase.MEMBER,
+                node.role(),
                 node.auctionId() == null ? "" : node.auctionId(),
                 view,
                 0,
@@ -86,7 +88,7 @@ public final class UnheardNodes {
                 successor,
                 predecessor,
                 List.of(),
-                "",
+                null,
                 NO_LOG,
                 null,
                 List.of(),

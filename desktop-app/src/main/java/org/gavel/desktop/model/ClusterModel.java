@@ -262,7 +262,7 @@ public final class ClusterModel {
         for (String uid : ringOrder.update(known, living)) {
             NodeReport report = reports.get(uid);
             boolean old = report.heardMs() + TOLD_MS < newestWordMs.get(Served.by(report.status()));
-            Role role = ReportedGroups.hasSuccessor(report.status(), living.values()) && health.get(uid).isLiving() ? Role.FORMER : Role.of(report.status().duty());
+            Role role = ReportedGroups.hasSuccessor(report.status(), living.values()) && health.get(uid).isLiving() ? Role.FORMER : Role.of(report.status().role());
             nodes.add(node(report, names.get(Uid.parseHex(uid)), role, health.get(uid), givenUp.get(uid), logs, old, now));
         }
         return nodes;
@@ -285,7 +285,7 @@ public final class ClusterModel {
         long age = Math.max(0, now - report.heardMs());
         Uid uid = Uid.parseHex(status.uid());
         List<LogCell> cells = status.auction() == null || status.auctionId().isEmpty() ? List.of() : logs.get(Served.by(status)).of(status.auction(), old);
-        boolean electing = health.isLiving() && status.election() != null && !status.election().isEmpty() && !status.election().equals("IDLE");
+        boolean electing = health.isLiving() && status.isElecting();
         double beat = health.isLiving() ? Math.max(0, 1 - age / (double) heartbeatMs(status)) : 0;
         long downSinceMs = Math.min(report.isLost() ? report.lostMs() : now, verdict == null || health.isLiving() ? now : verdict.sinceMs());
         NodeEpisode episode = episode(uid, report, health, verdict);

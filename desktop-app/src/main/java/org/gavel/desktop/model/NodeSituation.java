@@ -23,7 +23,7 @@ import org.gavel.protocol.wire.InjectedFault;
 public record NodeSituation(
         boolean isManager, String auctionId, long group, boolean isAuctioneer, List<InjectedFault> faults) {
     static NodeSituation of(NodeStatus status) {
-        boolean isManager = status.duty() == Duty.INM;
+        boolean isManager = status.role() == Duty.INM;
         return new NodeSituation(
                 isManager,
                 status.auctionId(),
@@ -32,7 +32,7 @@ public record NodeSituation(
                         ? StatusReports.ofAuction(status)
                                 .filter(GroupReport::leads)
                                 .isPresent()
-                        : Role.of(status.duty()) == Role.ACTIVE,
+                        : Role.of(status.role()) == Role.ACTIVE,
                 status.faultsAfter(0).stream().map(fault -> fault.lasting(0)).toList());
     }
 

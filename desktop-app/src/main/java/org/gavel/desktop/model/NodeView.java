@@ -81,7 +81,7 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHe
         if (role == Role.INM) {
             return auctionId.isEmpty() ? Optional.empty() : Optional.of(roleIn(auctionId));
         }
-        return status.duty() == Duty.INM && !auctionId.isEmpty() ? Optional.of(Role.INM) : Optional.empty();
+        return status.role() == Duty.INM && !auctionId.isEmpty() ? Optional.of(Role.INM) : Optional.empty();
     }
 
     /** Returns its status as if it served only this auction, or its usual status if it does not serve it. */
@@ -98,7 +98,7 @@ public record NodeView(Uid uid, String name, Role role, String auctionId, NodeHe
     }
 
     private NodeView about(NodeStatus part) {
-        return part == status ? this : new NodeView(uid, name, Role.of(part.duty()), part.auctionId(), health, electing, beat, seenMsAgo, downMs, episode, isOutOfReach, List.of(), readOnly, part);
+        return part == status ? this : new NodeView(uid, name, Role.of(part.role()), part.auctionId(), health, electing, beat, seenMsAgo, downMs, episode, isOutOfReach, List.of(), readOnly, part);
     }
 
     /** Returns whether its reports arrive. A node that the others have declared dead still counts if it has reported since. */

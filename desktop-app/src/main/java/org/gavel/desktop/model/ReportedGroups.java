@@ -41,7 +41,7 @@ final class ReportedGroups {
 
     /** Returns whether this is the status of an auctioneer whose successor is among the others. */
     static boolean hasSuccessor(NodeStatus status, Collection<NodeStatus> others) {
-        return status.duty() == Duty.ACTIVE
+        return status.role() == Duty.ACTIVE
                 && StatusReports.ofAuction(status)
                         .filter(of(
                                 others.stream()

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /** Events in plain words. */
 public final class Sentences {
@@ -20,8 +21,8 @@ public final class Sentences {
 
     /** Everything but routine is news for the bottom bar. A group's single messages are routine; an election's tokens, which are few and teach the algorithm, are not. */
     public static boolean isNews(TraceEvent event) {
-        boolean step = !event.protocol().equals("election") && (event.message() != 0 || STEPS.contains(event.type()));
-        return !step && !event.protocol().equals("link") && !event.protocol().equals("probe") && !event.is(TraceKind.PROLONGED);
+        boolean step = !event.isFrom(TraceProtocol.ELECTION) && (event.message() != 0 || STEPS.contains(event.type()));
+        return !step && !event.isFrom(TraceProtocol.LINK) && !event.isFrom(TraceProtocol.PROBE) && !event.is(TraceKind.PROLONGED);
     }
 
     /** A group's leader says that an entry is committed: news for whoever looks at the ring, but one line of it is enough. */

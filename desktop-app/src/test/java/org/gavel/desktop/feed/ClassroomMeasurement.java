@@ -24,7 +24,9 @@ import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.StartRequest;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.NodePhase;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -74,7 +76,7 @@ class ClassroomMeasurement {
             heard = frame.nodes().stream()
                     .filter(node -> !node.isLost() && frame.nowMs() - node.heardMs() < 2 * ClusterModel.HEARTBEAT_MS)
                     .map(NodeReport::status)
-                    .filter(status -> status.phase().equals("member"))
+                    .filter(status -> status.phase() == NodePhase.MEMBER)
                     .toList();
         }
 
@@ -84,7 +86,7 @@ class ClassroomMeasurement {
 
         boolean seesWholeGroup() {
             return heard.stream()
-                            .filter(status -> status.role().equals("active"))
+                            .filter(status -> status.role() == Duty.ACTIVE)
                             .flatMap(status -> status.details().auctionLog().holders().stream())
                             .filter(holder -> holder.acceptor() && holder.up() && holder.lag() == 0)
                             .count()
@@ -188,7 +190,7 @@ class ClassroomMeasurement {
     private double failOver() {
         awaitAll("a group that can lose its auctioneer", App::seesWholeGroup);
         Uid victim = apps.get(0).heard.stream()
-                .filter(status -> status.role().equals("active"))
+                .filter(status -> status.role() == Duty.ACTIVE)
                 .map(status -> Uid.parseHex(status.uid()))
                 .findFirst()
                 .orElseThrow();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.gavel.desktop.testing.Statuses;
+import org.gavel.protocol.election.ElectionState;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -60,7 +61,7 @@ class FeedBufferTest {
         for (int i = 0; i <= FeedBuffer.NODES_MAX; i++) {
             NodeStatus s = Statuses.member(1, 3);
             String uid = new Uid(i + 1).toString();
-            buffer.status(new NodeStatus(uid, "n" + i, s.address(), 1, s.phase(), s.role(), "", s.view(), 1, s.inm(), false, "", "", List.of(), "IDLE", null,
+            buffer.status(new NodeStatus(uid, "n" + i, s.address(), 1, s.phase(), s.role(), "", s.view(), 1, s.inm(), false, "", "", List.of(), ElectionState.IDLE, null,
                 null, List.of(), 0, 0, 0, null), 1_000 + i);
         }
         FeedFrame frame = buffer.take(0);

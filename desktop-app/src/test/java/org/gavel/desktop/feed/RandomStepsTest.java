@@ -150,9 +150,9 @@ class RandomStepsTest {
             return;
         }
         assertThat(shown.status()).isEqualTo(node.status());
-        assertThat(Role.of(shown.status().duty()) == Role.ACTIVE)
+        assertThat(Role.of(shown.status().role()) == Role.ACTIVE)
                 .isEqualTo(node.inside().isActive());
-        assertThat(Role.of(shown.status().duty()) == Role.INM)
+        assertThat(Role.of(shown.status().role()) == Role.INM)
                 .isEqualTo(node.inside().isManager());
         if (node.inside().auctionGroup() != null) {
             assertThat(shown.status().auction().lastIndex())

@@ -25,6 +25,7 @@ import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.faults.FaultPlans;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.NodePhase;
 import org.gavel.protocol.wire.InjectedFault;
 import org.gavel.protocol.wire.SurveyCodec;
 import org.junit.jupiter.api.AfterEach;
@@ -49,7 +50,7 @@ class SimulatedFeedTest {
 
     private ClusterView settled() {
         feed.speed(SimulatedFeed.SPEED_MAX);
-        return await("five agree", view -> view.alive() == 5 && view.leaders().agreed() && view.nodes().stream().allMatch(n -> n.status().phase().equals("member")));
+        return await("five agree", view -> view.alive() == 5 && view.leaders().agreed() && view.nodes().stream().allMatch(n -> n.status().phase() == NodePhase.MEMBER));
     }
 
     private static NodeView manager(ClusterView view) {

@@ -29,7 +29,9 @@ import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.client.status.MachineRisk;
 import org.gavel.protocol.monitor.Beliefs;
 import org.gavel.protocol.monitor.DownCause;
+import org.gavel.protocol.monitor.NodePhase;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.replication.GroupStatus;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Finding;
@@ -74,7 +76,7 @@ class ClusterModelTest {
     @Test
     void shouldKeepADeadNodesPlaceAndLastValues() {
         view();
-        NodeStatus active = Statuses.of(2, RING, "active", "lamp-3", null);
+        NodeStatus active = Statuses.of(2, RING, Duty.ACTIVE, "lamp-3", null);
         feed.say(active);
         feed.lose(active, DownCause.CRASHED);
         feed.pass(1_200);
@@ -105,7 +107,7 @@ class ClusterModelTest {
 
     @Test
     void shouldShowASuspectedNodeAsLongAsALivingOneSuspectsIt() {
-        feed.say(Statuses.with(Statuses.member(0, RING), "inm", Statuses.uid(0).toString(), List.of(Statuses.uid(3).toString()), false));
+        feed.say(Statuses.with(Statuses.member(0, RING), Duty.INM, Statuses.uid(0).toString(), List.of(Statuses.uid(3).toString()), false));
         assertThat(node(3).health()).isEqualTo(NodeHealth.SUSPECTED);
         feed.say(Statuses.member(0, RING));
         assertThat(node(3).health()).isEqualTo(NodeHealth.ALIVE);
@@ -176,7 +178,7 @@ class ClusterModelTest {
     }
 
     private static NodeStatus auctioneer(int node, long epoch) {
-        return Statuses.of(node, RING, "active", "lamp-3", logOfEpoch(epoch));
+        return Statuses.of(node, RING, Duty.ACTIVE, "lamp-3", logOfEpoch(epoch));
     }
 
     @Test
@@ -240,7 +242,7 @@ class ClusterModelTest {
     /** It was started again before the others had found out that its former start has ended. */
     @Test
     void shouldNotTakeTheEndOfAFormerStartForThatOfTheNextOne() {
-        feed.say(started(2, 7, "searching"));
+        feed.say(started(2, 7, NodePhase.SEARCHING));
         assertThat(node(2).health()).isEqualTo(NodeHealth.ALIVE);
         feed.pass(50);
         feed.happen(TraceEvent.of(feed.nowMs(), Statuses.uid(1), "heartbeat", "dead", 0, Statuses.uid(2), "amber is dead: its port is unreachable")
@@ -248,9 +250,9 @@ class ClusterModelTest {
         assertThat(node(2).health()).isNotEqualTo(NodeHealth.DEAD);
     }
 
-    private static NodeStatus started(int i, long incarnation, String phase) {
+    private static NodeStatus started(int i, long incarnation, NodePhase phase) {
         NodeStatus s = Statuses.member(i, RING);
-        return new NodeStatus(s.uid(), s.name(), s.address(), incarnation, phase, s.role(), "", "", 0, "", false, "", "", List.of(), "", null, null, List.of(), 1, 0,
+        return new NodeStatus(s.uid(), s.name(), s.address(), incarnation, phase, s.role(), "", "", 0, "", false, "", "", List.of(), null, null, null, List.of(), 1, 0,
             s.sentAtMs(), s.details());
     }
 
@@ -259,7 +261,7 @@ class ClusterModelTest {
         feed.pass(100);
         judge("suspected", 5, 0, 1, 2, 3);
         feed.pass(100);
-        feed.say(Statuses.with(Statuses.member(5, RING), "idle", Statuses.uid(0).toString(), List.of(Statuses.uid(0).toString()), false));
+        feed.say(Statuses.with(Statuses.member(5, RING), Duty.IDLE, Statuses.uid(0).toString(), List.of(Statuses.uid(0).toString()), false));
         feed.pass(400);
         judge("dead", 5, 0, 1, 2, 3);
         assertThat(node(5).health()).isEqualTo(NodeHealth.ALIVE);
@@ -272,12 +274,12 @@ class ClusterModelTest {
 
     @Test
     void shouldNameOneActiveOfAnAuctionAndCountOnlyItsLivingFollowers() {
-        feed.say(Statuses.of(1, RING, "active", "lamp-1", logOfEpoch(1)));
+        feed.say(Statuses.of(1, RING, Duty.ACTIVE, "lamp-1", logOfEpoch(1)));
         for (int i = 2; i < 5; i++) {
-            feed.say(Statuses.of(i, RING, "follower", "lamp-1", logOfEpoch(1)));
+            feed.say(Statuses.of(i, RING, Duty.FOLLOWER, "lamp-1", logOfEpoch(1)));
         }
         assertThat(view().group("lamp-1").orElseThrow().followers()).isEqualTo(3);
-        feed.say(Statuses.of(2, RING, "active", "lamp-1", logOfEpoch(2)));
+        feed.say(Statuses.of(2, RING, Duty.ACTIVE, "lamp-1", logOfEpoch(2)));
         ClusterView view = view();
         assertThat(view.nodes()).filteredOn(node -> node.role() == Role.ACTIVE).extracting(NodeView::uid).containsExactly(Statuses.uid(2));
         assertThat(view.node(Statuses.uid(1)).orElseThrow().duty()).isEqualTo("former auctioneer of lamp-1");
@@ -292,7 +294,7 @@ class ClusterModelTest {
     void shouldTellTwoRingsAuctionsOfOneNameApart() {
         for (int i = 0; i < RING; i++) {
             boolean here = i < 3;
-            feed.say(ofGroup(here ? 17 : 99, Statuses.of(i, RING, i % 3 == 1 ? "active" : "follower", "lamp-1", logOfEpoch(here ? 1 : 3))));
+            feed.say(ofGroup(here ? 17 : 99, Statuses.of(i, RING, i % 3 == 1 ? Duty.ACTIVE : Duty.FOLLOWER, "lamp-1", logOfEpoch(here ? 1 : 3))));
         }
         AuctionInfo told = anAuction("lamp-1").group(17).itemId("lamp").title("Lamp").priceCents(5_000).leader("noa").bids(3).endsInMs(60_000).build();
         feed.market(new Market(aList(List.of(), List.of(told)).build(), null, feed.nowMs(), ""));
@@ -314,13 +316,13 @@ class ClusterModelTest {
 
     @Test
     void shouldSayThatTwoClaimAnAuctionInOneEpoch() {
-        feed.say(Statuses.of(1, RING, "active", "lamp-1", logOfEpoch(2)));
-        feed.say(Statuses.of(2, RING, "active", "lamp-1", logOfEpoch(2)));
+        feed.say(Statuses.of(1, RING, Duty.ACTIVE, "lamp-1", logOfEpoch(2)));
+        feed.say(Statuses.of(2, RING, Duty.ACTIVE, "lamp-1", logOfEpoch(2)));
         assertThat(view().group("lamp-1").orElseThrow().notice()).isEqualTo("cedar and amber each claim to be its auctioneer in epoch 2");
     }
 
     private static NodeStatus.LogStatus logOfEpoch(long epoch) {
-        return new NodeStatus.LogStatus("leader", epoch, 1, 1, List.of(epoch + ".1+"), "", null, null);
+        return new NodeStatus.LogStatus(GroupStatus.Role.LEADER, epoch, 1, 1, List.of(epoch + ".1+"), "", null, null);
     }
 
     @Test
@@ -351,8 +353,8 @@ class ClusterModelTest {
     @Test
     void shouldSayWhoNamesWhomManager() {
         assertThat(view().leaders().claims()).containsExactly(new Beliefs.Claim(Statuses.uid(0), RING));
-        feed.say(Statuses.with(Statuses.member(4, RING), "inm", Statuses.uid(4).toString(), List.of(), false));
-        feed.say(Statuses.with(Statuses.member(5, RING), "idle", Statuses.uid(4).toString(), List.of(), false));
+        feed.say(Statuses.with(Statuses.member(4, RING), Duty.INM, Statuses.uid(4).toString(), List.of(), false));
+        feed.say(Statuses.with(Statuses.member(5, RING), Duty.IDLE, Statuses.uid(4).toString(), List.of(), false));
         Beliefs split = view().leaders();
         assertThat(split.agreed()).isFalse();
         assertThat(split.claims()).containsExactly(new Beliefs.Claim(Statuses.uid(0), 4), new Beliefs.Claim(Statuses.uid(4), 2));
@@ -361,7 +363,7 @@ class ClusterModelTest {
     @Test
     void shouldCallADisagreementAPartitionOnlyWhenItLasts() {
         for (int i = 4; i < RING; i++) {
-            feed.say(Statuses.with(Statuses.member(i, RING), "idle", "", List.of(), i == 4));
+            feed.say(Statuses.with(Statuses.member(i, RING), Duty.IDLE, "", List.of(), i == 4));
         }
         assertThat(view().sides()).isEmpty();
         feed.pass(Sides.LASTING_MS);
@@ -378,7 +380,7 @@ class ClusterModelTest {
     @Test
     void shouldCountMembersThatWereOffBeforeTheWindowWasOpened() {
         FakeFeed late = FakeFeed.ringOf(0);
-        late.say(Statuses.with(Statuses.member(5, RING), "idle", "", List.of(), true));
+        late.say(Statuses.with(Statuses.member(5, RING), Duty.IDLE, "", List.of(), true));
         List<NodeInfo> members = IntStream.range(0, RING).mapToObj(i -> new NodeInfo(Statuses.uid(i).toString(), "n" + i, "", Duty.IDLE, null, 1, 0, i < 5)).toList();
         late.market(new Market(null, aStatus("gavel").viewId("1.2").nodes(members).build(), late.nowMs(), ""));
         assertThat(model.absorb(late.take()).banners()).extracting(Banner::sentence).containsExactly("1 of 6 nodes is responding. No auction can be started until more are back.");
@@ -408,8 +410,8 @@ class ClusterModelTest {
         for (int i = 0; i < 4; i++) {
             feed.lose(Statuses.member(i, RING), DownCause.CRASHED);
         }
-        feed.say(Statuses.with(Statuses.of(4, RING, "follower", "lamp-3", null), "follower", "", List.of(), true));
-        feed.say(Statuses.with(Statuses.member(5, RING), "idle", "", List.of(), false));
+        feed.say(Statuses.with(Statuses.of(4, RING, Duty.FOLLOWER, "lamp-3", null), Duty.FOLLOWER, "", List.of(), true));
+        feed.say(Statuses.with(Statuses.member(5, RING), Duty.IDLE, "", List.of(), false));
         assertThat(view().banners()).extracting(Banner::sentence).containsExactly("2 of 6 nodes are responding. No auction can be started until more are back.");
         feed.market(new Market(aList(List.of(), List.of()).notice("read-only: 2 of 6 members here; switch on 2 of amber, birch and cedar").switchOn("2 of amber, birch and cedar").build(), null, feed.nowMs(), ""));
         assertThat(view().banners()).extracting(Banner::sentence)
@@ -420,7 +422,7 @@ class ClusterModelTest {
     void shouldNotWarnWhileANewManagerWaitsForItsPromises() {
         view();
         feed.lose(Statuses.member(0, RING), DownCause.CRASHED);
-        feed.say(Statuses.with(Statuses.member(5, RING), "idle", "", List.of(), true));
+        feed.say(Statuses.with(Statuses.member(5, RING), Duty.IDLE, "", List.of(), true));
         assertThat(view().banners()).isEmpty();
         feed.pass(Sides.LASTING_MS);
         assertThat(view().banners()).extracting(Banner::sentence).anyMatch(sentence -> sentence.contains("5 of 6 nodes are responding"));
@@ -464,8 +466,8 @@ class ClusterModelTest {
 
     @Test
     void shouldAlignTheCopiesOfALogByIndex() {
-        feed.say(Statuses.of(1, RING, "active", "lamp-3", log(12, 12, "1.5+", "1.6+", "1.7+", "1.8+", "1.9+", "1.10+", "1.11+", "1.12+")));
-        feed.say(Statuses.of(2, RING, "follower", "lamp-3", log(11, 10, "1.4+", "1.5+", "1.6+", "1.7+", "1.8+", "1.9+", "1.10+", "1.11-")));
+        feed.say(Statuses.of(1, RING, Duty.ACTIVE, "lamp-3", log(12, 12, "1.5+", "1.6+", "1.7+", "1.8+", "1.9+", "1.10+", "1.11+", "1.12+")));
+        feed.say(Statuses.of(2, RING, Duty.FOLLOWER, "lamp-3", log(11, 10, "1.4+", "1.5+", "1.6+", "1.7+", "1.8+", "1.9+", "1.10+", "1.11-")));
         List<LogCell> whole = node(1).cells();
         List<LogCell> behind = node(2).cells();
         assertThat(whole).extracting(LogCell::index).containsExactly(5L, 6L, 7L, 8L, 9L, 10L, 11L, 12L);
@@ -477,20 +479,20 @@ class ClusterModelTest {
     /** On its side of a partition it took bids that never counted. */
     @Test
     void shouldNotCallCommittedEntriesMissingSinceAFormerActiveHasALongerLog() {
-        feed.say(Statuses.of(1, RING, "active", "lamp-3", new NodeStatus.LogStatus("leader", 1, 40, 2, List.of("1.39-", "1.40-"), "", null, null)));
-        feed.say(Statuses.of(2, RING, "active", "lamp-3", new NodeStatus.LogStatus("leader", 2, 3, 3, List.of("1.1+", "1.2+", "2.3+"), "", null, null)));
+        feed.say(Statuses.of(1, RING, Duty.ACTIVE, "lamp-3", new NodeStatus.LogStatus(GroupStatus.Role.LEADER, 1, 40, 2, List.of("1.39-", "1.40-"), "", null, null)));
+        feed.say(Statuses.of(2, RING, Duty.ACTIVE, "lamp-3", new NodeStatus.LogStatus(GroupStatus.Role.LEADER, 2, 3, 3, List.of("1.1+", "1.2+", "2.3+"), "", null, null)));
         assertThat(node(2).cells()).extracting(LogCell::state).containsExactly(LogCell.State.COMMITTED, LogCell.State.COMMITTED, LogCell.State.COMMITTED);
-        feed.say(Statuses.of(1, RING, "follower", "lamp-3", new NodeStatus.LogStatus("candidate", 9, 40, 2, List.of("1.39-", "1.40-"), "", null, null)));
+        feed.say(Statuses.of(1, RING, Duty.FOLLOWER, "lamp-3", new NodeStatus.LogStatus(GroupStatus.Role.CANDIDATE, 9, 40, 2, List.of("1.39-", "1.40-"), "", null, null)));
         assertThat(node(2).cells()).as("nobody elects it").extracting(LogCell::index).containsExactly(1L, 2L, 3L);
     }
 
     @Test
     void shouldCallNoEntryMissingInACopyThatHasNotSpokenSince() {
-        feed.say(Statuses.of(2, RING, "follower", "lamp-3", log(11, 11, "1.10+", "1.11+")));
+        feed.say(Statuses.of(2, RING, Duty.FOLLOWER, "lamp-3", log(11, 11, "1.10+", "1.11+")));
         feed.pass(ClusterModel.TOLD_MS + 1);
-        feed.say(Statuses.of(1, RING, "active", "lamp-3", log(12, 12, "1.11+", "1.12+")));
+        feed.say(Statuses.of(1, RING, Duty.ACTIVE, "lamp-3", log(12, 12, "1.11+", "1.12+")));
         assertThat(node(2).cells().get(7).state()).isEqualTo(LogCell.State.UNTOLD);
-        feed.say(Statuses.of(2, RING, "follower", "lamp-3", log(11, 11, "1.10+", "1.11+")));
+        feed.say(Statuses.of(2, RING, Duty.FOLLOWER, "lamp-3", log(11, 11, "1.10+", "1.11+")));
         assertThat(node(2).cells().get(7).state()).isEqualTo(LogCell.State.MISSING);
     }
 
@@ -533,6 +535,6 @@ class ClusterModelTest {
     }
 
     private static NodeStatus.LogStatus log(long last, long commit, String... tail) {
-        return new NodeStatus.LogStatus("follower", 1, last, commit, List.of(tail), "", null, null);
+        return new NodeStatus.LogStatus(GroupStatus.Role.FOLLOWER, 1, last, commit, List.of(tail), "", null, null);
     }
 }

@@ -113,7 +113,7 @@ final class LabTour {
             case KILL -> commands.kill(auctioneer);
             case KILL_MANAGER ->
                 commands.kill(
-                        uids(node -> Role.of(node.status().duty()) == Role.INM).get(0));
+                        uids(node -> Role.of(node.status().role()) == Role.INM).get(0));
             case KILL_VOTERS -> killVoters();
             case PAUSE -> commands.inject(Map.of(auctioneer, InjectedFault.of(InjectedFault.Kind.PAUSE, PAUSE_MS)));
             case ISOLATE -> commands.inject(Map.of(auctioneer, InjectedFault.of(InjectedFault.Kind.ISOLATE, FAULT_MS)));

@@ -21,6 +21,7 @@ import org.gavel.node.client.GavelClient;
 import org.gavel.node.client.WatchedCluster;
 import org.gavel.protocol.client.AuctionInfo;
 import org.gavel.protocol.client.ClientSettings;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -195,7 +196,7 @@ class ReadmeTourIT {
 
     private static Optional<String> auctioneer(WatchedCluster cluster) {
         return cluster.statuses().stream()
-                .filter(node -> node.role().equals("active"))
+                .filter(node -> node.role() == Duty.ACTIVE)
                 .map(NodeStatus::uid)
                 .findFirst();
     }

@@ -9,6 +9,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.shell.bars.Header;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.monitor.DownCause;
 import org.junit.jupiter.api.Test;
 
@@ -43,7 +44,7 @@ class HeaderTest {
         model.absorb(feed.take());
         feed.lose(Statuses.member(0, 3), DownCause.SILENT);
         feed.lose(Statuses.member(1, 3), DownCause.SILENT);
-        feed.say(Statuses.with(Statuses.member(2, 3), "idle", "", List.of(), true));
+        feed.say(Statuses.with(Statuses.member(2, 3), Duty.IDLE, "", List.of(), true));
 
         Header header = Header.of(feed, model.absorb(feed.take()));
 

@@ -24,6 +24,7 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
 import org.gavel.desktop.ui.SimulationDialog;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.monitor.DownCause;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -109,7 +110,7 @@ class MainWindowTest {
             feed.lose(Statuses.member(i, 6), DownCause.CRASHED);
         }
         for (int i = 4; i < 6; i++) {
-            feed.say(Statuses.with(Statuses.member(i, 6), "idle", "", List.of(), true));
+            feed.say(Statuses.with(Statuses.member(i, 6), Duty.IDLE, "", List.of(), true));
         }
         feed.market(new Market(aList(List.of(), List.of()).notice("read-only: 2 of 6 members reachable").build(), null, feed.nowMs(), ""));
         TestWindow.await("a bidder's words", () -> robot.lookup("2 of 6 nodes are responding. No auction can be started until more are back.").tryQuery().isPresent());
@@ -141,7 +142,7 @@ class MainWindowTest {
     void shouldNameEachClaimWhenNodesDisagreeOnTheirManager() {
         // The Cluster screen would hold the new claim back while it waits for the election's events.
         TestWindow.run(() -> window.window().open(ScreenId.PREFERENCES));
-        feed.say(Statuses.with(Statuses.member(3, 6), "inm", Statuses.uid(3).toString(), List.of(), false));
+        feed.say(Statuses.with(Statuses.member(3, 6), Duty.INM, Statuses.uid(3).toString(), List.of(), false));
         TestWindow.await("a warning and the main claim", () -> text("leader-agreement").equals("(5 of 6 agree)") && text(Ids.LEADER_BADGE).contains("birch"));
     }
 

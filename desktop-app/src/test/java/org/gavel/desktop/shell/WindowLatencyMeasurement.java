@@ -20,6 +20,7 @@ import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.testing.ThreadTimes;
 import org.gavel.desktop.ui.Ids;
+import org.gavel.protocol.client.status.Duty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -66,7 +67,7 @@ class WindowLatencyMeasurement {
                 awaited = "probe-" + change;
                 List<Long> before = times.now();
                 long arrivedNs = System.nanoTime();
-                feed.say(Statuses.of(WATCHED, nodes, "follower", awaited, null));
+                feed.say(Statuses.of(WATCHED, nodes, Duty.FOLLOWER, awaited, null));
                 long took = seenAtNs.take() - arrivedNs;
                 if (change >= WARM_CHANGES) {
                     tookNs.add(took);

@@ -20,6 +20,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.NodePhase;
 import org.testfx.api.FxRobot;
 
 /** A window on real node processes of this machine, in a cluster of their own. All end with it. */
@@ -101,7 +102,7 @@ public final class LiveWindow implements AutoCloseable {
     /** All of them, in one view that the INM's own answer names as well. */
     public boolean isOneRing(ClusterView view) {
         return view.alive() == uids.size() && view.leaders().agreed() && !view.isStale()
-            && view.nodes().stream().allMatch(node -> node.status().phase().equals("member") && node.status().view().equals(view.viewId()))
+            && view.nodes().stream().allMatch(node -> node.status().phase() == NodePhase.MEMBER && node.status().view().equals(view.viewId()))
             && view.market().status() != null && view.market().status().viewId().equals(view.viewId());
     }
 

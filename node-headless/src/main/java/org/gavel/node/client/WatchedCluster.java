@@ -127,7 +127,7 @@ public final class WatchedCluster implements AutoCloseable {
         }
         NodeStatus first = all.get(0);
         boolean agreed = all.stream().allMatch(s -> s.isMember() && s.view().equals(first.view()) && s.inm().equals(first.inm()));
-        return agreed && statuses.containsKey(first.inm()) && statuses.get(first.inm()).duty() == Duty.INM;
+        return agreed && statuses.containsKey(first.inm()) && statuses.get(first.inm()).role() == Duty.INM;
     }
 
     @Override

@@ -57,8 +57,8 @@ final class JsonTidier {
         } else if (c == '\r') {
             endLine();
         } else if ("'`\u2018\u2019\u201a\u201c\u201d\u201e\u00ab\u00bb".indexOf(c) >= 0) {
-            throw new MalformedException(
-                    place.apply(line(at)) + " is not valid JSON: replace the quote " + c + " with a straight quote (\")");
+            throw new MalformedException(place.apply(line(at)) + " is not valid JSON: replace the quote " + c
+                    + " with a straight quote (\")");
         } else if (!Character.isWhitespace(c)) {
             begun |= c == '[' || c == '{';
             if (!begun) {

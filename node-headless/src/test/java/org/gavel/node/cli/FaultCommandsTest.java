@@ -18,9 +18,11 @@ import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.faults.FaultPlans;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.NodePhase;
 import org.gavel.protocol.seal.Admission;
 import org.gavel.protocol.seal.ClusterKey;
 import org.gavel.protocol.seal.IdentityKey;
@@ -85,8 +87,8 @@ class FaultCommandsTest {
     private void awaitSuccessorOf(SimulatedNode former) {
         assertThat(world.runUntil(
                         () -> world.livingNodes().stream()
-                                .anyMatch(node ->
-                                        node != former && node.status().role().equals("active")),
+                                .anyMatch(
+                                        node -> node != former && node.status().role() == Duty.ACTIVE),
                         30_000))
                 .as("another node takes the auction over")
                 .isTrue();
@@ -160,7 +162,7 @@ class FaultCommandsTest {
         world.run(20_000);
         assertThat(world.isSettled()).isFalse();
         healAndAwaitRing();
-        assertThat(again.status().phase()).isEqualTo("member");
+        assertThat(again.status().phase()).isEqualTo(NodePhase.MEMBER);
     }
 
     @Test
@@ -191,8 +193,7 @@ class FaultCommandsTest {
                 .allMatch(heard -> heard.ageMs() >= 5_000);
         assertThat(world.runUntil(
                         () -> world.livingNodes().stream()
-                                .anyMatch(node ->
-                                        node != mute && node.status().role().equals("inm")),
+                                .anyMatch(node -> node != mute && node.status().role() == Duty.INM),
                         30_000))
                 .isTrue();
     }

@@ -29,6 +29,7 @@ import org.gavel.protocol.client.SaleRequest;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.replication.GroupStatus;
 import org.gavel.protocol.web.Computer;
 import org.gavel.protocol.web.ContactRequest;
 import org.gavel.protocol.web.Departure;
@@ -430,8 +431,7 @@ class HostedEventTest {
                 .flatMap(node -> node.status().perAuction().stream())
                 .toList();
         assertThat(duties.stream()
-                        .filter(duty ->
-                                duty.auction() != null && duty.auction().role().equals("serving"))
+                        .filter(duty -> duty.auction() != null && duty.auction().role() == GroupStatus.Role.SERVING)
                         .map(NodeStatus::auctionId))
                 .containsExactlyInAnyOrderElementsOf(sales);
 

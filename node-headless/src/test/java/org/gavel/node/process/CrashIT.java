@@ -4,11 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.node.tools.demo.Verdict;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Seven real processes; kill -9 of each role while bids flow (protocol.md section 13, items 3 to 6). */
 @Tag("ci")
@@ -18,17 +19,17 @@ class CrashIT {
 
     @Test
     void shouldKeepEveryAcceptedBidThroughKillOfTheAuctioneer() throws Exception {
-        killWhileBidding("active");
+        killWhileBidding(Duty.ACTIVE);
     }
 
     @Tag("release")
     @ParameterizedTest(name = "shouldKeepEveryAcceptedBidThroughKillOf [{0}]")
-    @ValueSource(strings = {"follower", "inm", "idle"})
-    void shouldKeepEveryAcceptedBidThroughKillOf(String role) throws Exception {
+    @EnumSource(names = {"FOLLOWER", "INM", "IDLE"})
+    void shouldKeepEveryAcceptedBidThroughKillOf(Duty role) throws Exception {
         killWhileBidding(role);
     }
 
-    private static void killWhileBidding(String role) throws Exception {
+    private static void killWhileBidding(Duty role) throws Exception {
         try (ProcessCluster cluster = new ProcessCluster()) {
             cluster.start(NODES);
             try (OneLotSale sale = new OneLotSale(cluster)) {

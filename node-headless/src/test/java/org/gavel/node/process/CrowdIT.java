@@ -36,6 +36,7 @@ import org.gavel.protocol.client.AuctionListener;
 import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.web.WebAddress;
@@ -154,7 +155,7 @@ class CrowdIT {
         awaitMoreBids();
         List<Missed> missed = crowd.forEach(unlucky, this::missAnswer);
         killDuringBids(cluster.processes().byUid(victim.node()).orElseThrow());
-        killDuringBids(cluster.process(cluster.awaitRole("active")));
+        killDuringBids(cluster.process(cluster.awaitRole(Duty.ACTIVE)));
         judged.addAll(crowd.forEach(missed, CrowdIT::repeat));
         assertThat(unlucky).hasSize(UNLUCKY_GUESTS).noneMatch(guest -> guest.server()
                 .equals(victim.url()));
@@ -175,17 +176,17 @@ class CrowdIT {
         return Eventually.USUALLY
                 .sees(
                         "a web node is outside the sale",
-                        () -> webNodeAs("idle").or(() -> webNodeAs("inm")),
+                        () -> webNodeAs(Duty.IDLE).or(() -> webNodeAs(Duty.INM)),
                         Optional::isPresent)
                 .orElseThrow();
     }
 
-    private Optional<WebAddress> webNodeAs(String role) {
+    private Optional<WebAddress> webNodeAs(Duty role) {
         return directory.addresses().stream()
                 .filter(address -> cluster.watched()
                         .status(address.node().toString())
                         .filter(status ->
-                                status.role().equals(role) && status.auctionId().isEmpty())
+                                status.role() == role && status.auctionId().isEmpty())
                         .isPresent())
                 .findFirst();
     }

@@ -31,6 +31,7 @@ import org.gavel.node.cli.output.ExitCode;
 import org.gavel.node.client.GavelClient;
 import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.node.web.Phone;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.wire.Json;
 import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
@@ -221,7 +222,7 @@ class EveningAtTheDeskIT {
         clara.clerk(sale, "#2 11 12 buy");
         paper.owes(ANNA, EUR, 2 * TICKET_CENTS); // Ben's ticket ends up on her bill.
 
-        LocalNode auctioneer = cluster.process(cluster.awaitRole("active"));
+        LocalNode auctioneer = cluster.process(cluster.awaitRole(Duty.ACTIVE));
         CountDownLatch firstAnswer = new CountDownLatch(1);
         CountDownLatch crash = new CountDownLatch(1);
         ExecutorService hands = Executors.newFixedThreadPool(PHONES);

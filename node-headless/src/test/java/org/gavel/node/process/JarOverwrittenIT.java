@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Random;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.LocalNode;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,9 +51,9 @@ class JarOverwrittenIT {
                 awaitText(events, "so far");
 
                 overwrite(jar);
-                killOne(cluster, "inm");
+                killOne(cluster, Duty.INM);
                 cluster.awaitSettled(NODES - 1);
-                killOne(cluster, "active");
+                killOne(cluster, Duty.ACTIVE);
 
                 assertThat(auction.ledger().awaitAcceptedSince(System.nanoTime(), ProcessCluster.PATIENCE_MS))
                         .as("the new auctioneer accepts bids")
@@ -71,7 +72,7 @@ class JarOverwrittenIT {
         Eventually.USUALLY.sees("'" + text + "' is printed", () -> Files.readString(file), said -> said.contains(text));
     }
 
-    private static void killOne(ProcessCluster cluster, String role) throws InterruptedException {
+    private static void killOne(ProcessCluster cluster, Duty role) throws InterruptedException {
         LocalNode node = cluster.process(cluster.awaitRole(role));
         node.kill();
         assertThat(node.awaitEnd(ProcessCluster.PATIENCE_MS)).isTrue();

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gavel.node.runtime.supervisor.LocalNode;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
@@ -69,8 +70,8 @@ class LostMachinesIT {
                                 .filter(status -> status.auctionId().equals(second))
                                 .count()
                         == GROUP);
-        NodeStatus auctioneer = cluster.awaitRole("active");
-        List<LocalNode> left = List.of(cluster.process(auctioneer), cluster.process(cluster.awaitRole("idle")));
+        NodeStatus auctioneer = cluster.awaitRole(Duty.ACTIVE);
+        List<LocalNode> left = List.of(cluster.process(auctioneer), cluster.process(cluster.awaitRole(Duty.IDLE)));
 
         DiskNodes.switchOff(nodes.stream().filter(node -> !left.contains(node)).toList());
         Eventually.USUALLY.holds(

@@ -27,8 +27,10 @@ import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.NodePhase;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.testing.Eventually;
@@ -111,7 +113,7 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     String describe() {
-        return watched.statuses().stream().map(s -> s.name() + " " + s.phase() + " " + s.role() + " " + s.auctionId() + " view " + s.view() + " inm " + s.inm())
+        return watched.statuses().stream().map(s -> s.name() + " " + s.phase().word() + " " + s.role() + " " + s.auctionId() + " view " + s.view() + " inm " + s.inm())
             .toList().toString();
     }
 
@@ -145,8 +147,8 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     /** A node in this role. */
-    NodeStatus awaitRole(String role) throws InterruptedException {
-        return watched.awaitStatus(s -> s.role().equals(role) && s.phase().equals("member"), PATIENCE_MS)
+    NodeStatus awaitRole(Duty role) throws InterruptedException {
+        return watched.awaitStatus(s -> s.role() == role && s.phase() == NodePhase.MEMBER, PATIENCE_MS)
             .orElseThrow(() -> new AssertionError("no node is " + role + ": " + describe()));
     }
 
@@ -171,7 +173,7 @@ final class ProcessCluster implements AutoCloseable {
     }
 
     void awaitAllIdle() throws InterruptedException {
-        assertThat(watched.await(c -> c.statuses().stream().allMatch(s -> s.auctionId().isEmpty() && (s.role().equals("idle") || s.role().equals("inm"))),
+        assertThat(watched.await(c -> c.statuses().stream().allMatch(s -> s.auctionId().isEmpty() && (s.role() == Duty.IDLE || s.role() == Duty.INM)),
             PATIENCE_MS)).as(() -> "all nodes idle again; heard: " + describe()).isTrue();
     }
 

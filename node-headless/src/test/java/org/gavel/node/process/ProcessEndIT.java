@@ -9,6 +9,7 @@ import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.node.runtime.supervisor.NodeLaunch;
 import org.gavel.node.runtime.supervisor.NodeProcesses;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,7 @@ class ProcessEndIT {
     void shouldEndOnSigtermAndBeMissedAtOnce() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster()) {
             cluster.start(3);
-            LocalNode node = cluster.process(cluster.awaitRole("idle"));
+            LocalNode node = cluster.process(cluster.awaitRole(Duty.IDLE));
 
             node.handle().destroy(); // Sends SIGTERM, and leaves standard input open.
 
@@ -69,7 +70,7 @@ class ProcessEndIT {
     void shouldTurnAwayASecondNodeWithTheSameUidAndKeepTheFirst() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster()) {
             cluster.start(3);
-            LocalNode first = cluster.process(cluster.awaitRole("idle"));
+            LocalNode first = cluster.process(cluster.awaitRole(Duty.IDLE));
             NodeLaunch launch = first.launch();
 
             LocalNode twin = cluster.processes().start(NodeLaunch.onLoopback(launch.cluster(), launch.port(), launch.uid(), "twin", JvmFlags.SMALL_FOOTPRINT, List.of()));

@@ -24,6 +24,7 @@ import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.node.runtime.supervisor.NodeLaunch;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.WebAddress;
 import org.gavel.testing.Eventually;
@@ -102,8 +103,8 @@ class WebMeasurement {
         Eventually.USUALLY.holds(
                 "all nodes are listed",
                 () -> await(clerk.currentWebDirectory()).urls().size() == NODES);
-        Uid manager = Uid.parseHex(cluster.awaitRole("inm").uid());
-        Uid auctioneer = Uid.parseHex(cluster.awaitRole("active").uid());
+        Uid manager = Uid.parseHex(cluster.awaitRole(Duty.INM).uid());
+        Uid auctioneer = Uid.parseHex(cluster.awaitRole(Duty.ACTIVE).uid());
         return await(clerk.currentWebDirectory()).addresses().stream()
                 .filter(address -> !address.node().equals(manager))
                 .sorted(Comparator.comparing(address -> !address.node().equals(auctioneer)))

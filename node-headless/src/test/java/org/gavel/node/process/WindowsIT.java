@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.gavel.node.text.SystemText;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.AfterAll;
@@ -51,11 +52,11 @@ class WindowsIT {
                 // The highest ID wins, unless it is still catching up and answers its token too late.
                 sale.withoutBids(() -> {
                     awaitEqualLogs(cluster);
-                    cluster.process(cluster.awaitRole("active")).kill();
+                    cluster.process(cluster.awaitRole(Duty.ACTIVE)).kill();
                 });
                 assertThat(cluster.watched()
                                 .awaitStatus(
-                                        node -> node.role().equals("active")
+                                        node -> node.role() == Duty.ACTIVE
                                                 && node.uid().equals(WINDOWS.toString()),
                                         PATIENCE_MS))
                         .as(() -> "the Windows node takes over: " + cluster.describe())

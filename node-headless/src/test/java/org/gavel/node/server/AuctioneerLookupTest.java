@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.trace.TraceEvent;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,9 +33,9 @@ class AuctioneerLookupTest {
     }
 
     private void note(TraceEvent event) {
-        if (event.protocol().equals("auction") && event.kind().equals("serving")) {
+        if (event.isFrom(AuctionTraceSource.AUCTION) && event.kind().equals("serving")) {
             servingMs = event.atMs();
-        } else if (event.protocol().equals("client") && event.kind().equals("attached")) {
+        } else if (event.isFrom(AuctionTraceSource.CLIENT) && event.kind().equals("attached")) {
             attachedMs = event.atMs();
         }
     }

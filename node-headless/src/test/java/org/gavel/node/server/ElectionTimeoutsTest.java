@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -48,7 +49,7 @@ class ElectionTimeoutsTest {
     }
 
     private static boolean isNomination(TraceEvent event) {
-        return event.protocol().equals("election") && event.kind().equals("nominated");
+        return event.isFrom(TraceProtocol.ELECTION) && event.kind().equals("nominated");
     }
 
     private static void stallDisk(SimulatedCluster cluster, TraceEvent nomination) {

@@ -10,6 +10,7 @@ import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.membership.ViewPayload;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.replication.GroupStatus;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.ring.RingView;
@@ -138,7 +139,7 @@ class LeaderlessTest {
     }
 
     private static void addAsked(List<Uid> asked, TraceEvent event) {
-        if (event.protocol().equals("client") && event.kind().equals("attaching")) {
+        if (event.isFrom(AuctionTraceSource.CLIENT) && event.kind().equals("attaching")) {
             asked.add(event.subject());
         }
     }

@@ -15,6 +15,7 @@ import org.gavel.protocol.client.EventKind;
 import org.gavel.protocol.client.StartResult;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.membership.Membership;
+import org.gavel.protocol.monitor.NodePhase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,7 +126,7 @@ class PartitionTest {
         }
         cluster.run(20_000);
         assertThat(group).as("who has no ring founds none").allMatch(n -> n.node.membership().phase() == Membership.Phase.SEARCHING);
-        assertThat(group).as("and tells watchers why").allMatch(n -> n.node.api().status().snapshot().phase().equals("bound"));
+        assertThat(group).as("and tells watchers why").allMatch(n -> n.node.api().status().snapshot().phase() == NodePhase.BOUND);
         cluster.net.heal();
 
         cluster.await("found without a broadcast", () -> group.stream().allMatch(SimulatedCluster.Running::isMember), HEALED_MS);

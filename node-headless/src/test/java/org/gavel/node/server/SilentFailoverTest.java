@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import org.gavel.node.server.SimulatedCluster.Bidder;
 import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.FailureCause;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -222,7 +223,7 @@ class SilentFailoverTest {
     private List<String> takeOvers() {
         return events.stream()
                 .filter(event ->
-                        event.protocol().equals("replication") && event.kind().equals("serving"))
+                        event.isFrom(TraceProtocol.REPLICATION) && event.kind().equals("serving"))
                 .map(event -> event.node().shortForm() + " " + event.sentence())
                 .toList();
     }
@@ -230,7 +231,7 @@ class SilentFailoverTest {
     private List<TraceEvent> verdicts() {
         return events.stream()
                 .filter(event ->
-                        event.protocol().equals("heartbeat") && event.kind().equals("dead"))
+                        event.isFrom(TraceProtocol.HEARTBEAT) && event.kind().equals("dead"))
                 .toList();
     }
 

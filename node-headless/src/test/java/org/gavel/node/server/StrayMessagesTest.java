@@ -21,6 +21,7 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.AuctioneerState;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Message;
@@ -58,7 +59,7 @@ class StrayMessagesTest {
     void shouldDropWhatAStrangerSaysToTheInm() {
         Running inm = cluster.inm();
         forge(inm, new AuctionMessage.Finished(LAMP, soldTo("forger"), ""));
-        forge(inm, new AuctionMessage.ActiveReport(LAMP, 99, forger, List.of(forger.uid()), 1, forger.uid(), "forger", 1, 0, "over", List.of(), "", List.of()));
+        forge(inm, new AuctionMessage.ActiveReport(LAMP, 99, forger, List.of(forger.uid()), 1, forger.uid(), "forger", 1, 0, AuctioneerState.OVER, List.of(), "", List.of()));
         forge(inm, new AuctionMessage.NeedMember(LAMP, 99, List.of(), before.group().members().stream().map(NodeRef::uid).toList()));
         forge(inm, new AuctionMessage.AssignReply(LAMP, true, "", 7));
 
@@ -187,7 +188,7 @@ class StrayMessagesTest {
     }
 
     private static AuctionMessage.ActiveReport report(NodeRef active, long epoch) {
-        return new AuctionMessage.ActiveReport(LAMP, epoch, active, List.of(active.uid()), 1, active.uid(), active.name(), 1, 0, "over", List.of(), "", List.of());
+        return new AuctionMessage.ActiveReport(LAMP, epoch, active, List.of(active.uid()), 1, active.uid(), active.name(), 1, 0, AuctioneerState.OVER, List.of(), "", List.of());
     }
 
     private long dropped(Running at) {

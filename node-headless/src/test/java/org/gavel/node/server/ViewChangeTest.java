@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.gavel.node.server.SimulatedCluster.Running;
+import org.gavel.protocol.membership.Membership;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
 
@@ -39,12 +40,12 @@ class ViewChangeTest {
         Running manager = cluster.inm();
         Running joining = cluster.startNode(0x11);
         cluster.run(50);
-        assertThat(joining.node.membership().phaseWord()).isEqualTo("joining");
+        assertThat(joining.node.membership().phase()).isEqualTo(Membership.Phase.JOINING);
         joining.host.powerOff();
 
         cluster.run(3_000);
 
-        assertThat(manager.node.membership().phaseWord()).isEqualTo("member");
+        assertThat(manager.node.membership().phase()).isEqualTo(Membership.Phase.MEMBER);
         assertThat(cluster.state().view().size()).isEqualTo(1);
     }
 }

@@ -15,9 +15,11 @@ import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.host.simulation.Transit;
 import org.gavel.protocol.host.simulation.Transits;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /** Advances a simulated cluster to the next thing that a user can see. Only the simulation's thread uses it. */
 public final class Stepper {
@@ -45,9 +47,7 @@ public final class Stepper {
         transits = world.network().transits();
         reader = new DatagramReader(world);
         world.traces(event -> {
-            if (listening
-                    && !event.protocol().equals("client")
-                    && !event.protocol().equals("monitor")) {
+            if (listening && !event.isFrom(AuctionTraceSource.CLIENT) && !event.isFrom(TraceProtocol.MONITOR)) {
                 events.add(event);
             }
         });

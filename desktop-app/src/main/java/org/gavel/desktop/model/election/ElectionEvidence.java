@@ -10,6 +10,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Finding;
 
@@ -34,7 +35,7 @@ public record ElectionEvidence(long group, Uid former, Uid leader, List<TraceEve
     /** Returns the suspicions and failure notices about the previous leader. */
     List<TraceEvent> verdicts() {
         return events.stream()
-                .filter(event -> event.protocol().equals("heartbeat")
+                .filter(event -> event.isFrom(TraceProtocol.HEARTBEAT)
                         && event.subject().equals(former)
                         && !event.is(TraceKind.CLEARED))
                 .toList();

@@ -14,6 +14,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Succession;
 
 /**
@@ -55,15 +56,15 @@ public final class ElectionTracker {
 
     /** Takes in an event that has just happened. */
     public void add(TraceEvent event, long nowMs) {
-        boolean replication = event.protocol().equals("replication") && event.facts() != null;
-        if (event.protocol().equals("heartbeat") || event.is(TraceKind.DRAINING)) {
+        boolean replication = event.isFrom(TraceProtocol.REPLICATION) && event.facts() != null;
+        if (event.isFrom(TraceProtocol.HEARTBEAT) || event.is(TraceKind.DRAINING)) {
             addVerdict(event, nowMs);
         } else if (event.succession() != null) {
             addRecord(event, nowMs);
         } else if (replication && event.is(TraceKind.FOLLOWS)) {
             forgetVerdicts(event.subject(), event.atMs());
         } else if (replication && TAKE_OVER.contains(event.type())
-                || event.protocol().equals("election") && event.facts() != null) {
+                || event.isFrom(TraceProtocol.ELECTION) && event.facts() != null) {
             electionOf(event, OPENING.contains(event.type()), nowMs).ifPresent(found -> found.add(event, nowMs));
         }
     }

@@ -23,6 +23,7 @@ import org.gavel.protocol.explain.Nomination;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.ElectionRecord.Part;
 
 /**
@@ -117,7 +118,7 @@ public final class ScriptWriter {
 
     private List<Attempt> attempts(List<ElectionMessage> messages) {
         TreeMap<Long, List<TraceEvent>> epochs = events.stream()
-                .filter(event -> event.protocol().equals("election"))
+                .filter(event -> event.isFrom(TraceProtocol.ELECTION))
                 .collect(Collectors.groupingBy(TraceEvent::epoch, TreeMap::new, Collectors.toList()));
         if (epochs.isEmpty()) {
             return List.of();

@@ -11,6 +11,7 @@ import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /** Collects the events of one election while it runs, and rewrites its script until its story is known. */
 final class TrackedElection {
@@ -73,7 +74,7 @@ final class TrackedElection {
                     .summaryStatistics();
             events.removeIf(kept -> kept.epoch() > epochs.getMin() && kept.epoch() < epochs.getMax());
         }
-        if (events.size() < EVENTS_MAX || event.protocol().equals("replication")) {
+        if (events.size() < EVENTS_MAX || event.isFrom(TraceProtocol.REPLICATION)) {
             events.add(event);
             script = null;
         }

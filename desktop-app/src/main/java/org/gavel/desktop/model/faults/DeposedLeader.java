@@ -14,6 +14,7 @@ import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.StatusReports;
 import org.gavel.protocol.replication.GroupReport;
+import org.gavel.protocol.replication.GroupStatus;
 
 /**
  * A running node that still believes that it leads a group, although the group is in a later epoch.
@@ -33,7 +34,7 @@ public record DeposedLeader(NodeView node, GroupAccount group, NodeStatus.LogSta
     public static List<DeposedLeader> of(GroupAccount group, ClusterView view) {
         long epoch = group.members().stream()
                 .flatMap(member -> member.log().stream())
-                .filter(log -> !"candidate".equals(log.role()))
+                .filter(log -> log.role() != GroupStatus.Role.CANDIDATE)
                 .mapToLong(NodeStatus.LogStatus::epoch)
                 .max()
                 .orElse(0);

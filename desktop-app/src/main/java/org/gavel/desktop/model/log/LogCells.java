@@ -7,6 +7,7 @@ import java.util.Map;
 import org.gavel.protocol.monitor.EntrySummary;
 import org.gavel.protocol.monitor.NodeStatus.LogStatus;
 import org.gavel.protocol.monitor.RecordingLines;
+import org.gavel.protocol.replication.GroupStatus;
 
 /** The copies of one log, side by side: the same columns for every member, so that a hole or a lag is seen. */
 public final class LogCells {
@@ -20,7 +21,7 @@ public final class LogCells {
      *             active wrote behind that never counted
      */
     public LogCells(List<LogStatus> logs) {
-        List<LogStatus> settled = logs.stream().filter(log -> !"candidate".equals(log.role())).toList();
+        List<LogStatus> settled = logs.stream().filter(log -> log.role() != GroupStatus.Role.CANDIDATE).toList();
         List<LogStatus> counted = settled.isEmpty() ? logs : settled;
         long epoch = counted.stream().mapToLong(LogStatus::epoch).max().orElse(0);
         last = counted.stream().filter(log -> log.epoch() == epoch).mapToLong(LogStatus::lastIndex).max().orElse(0);

@@ -24,6 +24,7 @@ import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
@@ -49,7 +50,7 @@ final class ActivityModel {
         }
         pauses.absorb(tick);
         for (TraceEvent event : tick.events()) {
-            if (event.protocol().equals("auction") && event.is(TraceKind.ASSIGNED)) {
+            if (event.isFrom(AuctionTraceSource.AUCTION) && event.is(TraceKind.ASSIGNED)) {
                 noteAssignment(event, tick.view());
             } else if (event.is(TraceKind.JOINED)) {
                 joinedMs.putIfAbsent(event.node(), event.atMs());

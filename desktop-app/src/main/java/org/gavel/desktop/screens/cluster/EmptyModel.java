@@ -27,7 +27,7 @@ record EmptyModel(FeedMode mode, int starting, FeedSettings settings, Optional<L
     }
 
     boolean isLoopback() {
-        return settings.bind().equals("loopback") || settings.bind().startsWith("127.");
+        return settings.bind().equals(FeedSettings.LOOPBACK) || settings.bind().startsWith("127.");
     }
 
     String title() {
@@ -73,7 +73,7 @@ record EmptyModel(FeedMode mode, int starting, FeedSettings settings, Optional<L
         return (JvmLauncher.installedCommand() == null ? "java -jar gavel-node.jar" : "gavel-node")
                 + " node --cluster " + quoted(settings.cluster(), Computer.Platform.current())
                 + " --port " + settings.port()
-                + (settings.bind().equals("loopback") ? "" : " --bind " + settings.bind())
+                + (settings.bind().equals(FeedSettings.LOOPBACK) ? "" : " --bind " + settings.bind())
                 + accessOption();
     }
 

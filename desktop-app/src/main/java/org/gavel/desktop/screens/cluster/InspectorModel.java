@@ -8,6 +8,7 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.screens.ring.NodeWords;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.NodePhase;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.replication.Replicas;
 
@@ -55,7 +56,7 @@ final class InspectorModel {
 
     private void discovery() {
         row("node ID", node.uid().toString(), "Elections compare the whole ID. The ring shows its first four digits.");
-        row("phase", status.phase(), "bound".equals(status.phase())
+        row("phase", status.phase().word(), status.phase() == NodePhase.BOUND
             ? "The node holds a replica of an auction, so it waits for that auction's ring and joins no other. "
                 + "If that ring never returns, stop the node, delete its data folder if it has one, and restart it. This discards the replica."
             : "Searching, founding (bootstrapping a ring), joining, or member of a view.");
@@ -114,7 +115,7 @@ final class InspectorModel {
     private void election() {
         List<NodeStatus.ElectionReport> elections = status.details() == null || status.details().elections() == null ? List.of() : status.details().elections();
         if (elections.isEmpty()) {
-            row("state", status.election().toLowerCase(Locale.ROOT), "The node's state in the ring's election.");
+            row("state", status.election() == null ? "" : status.election().name().toLowerCase(Locale.ROOT), "The node's state in the ring's election.");
         }
         for (NodeStatus.ElectionReport e : elections) {
             String of = e.group() == 1 ? "ring" : node.auctionId().isEmpty() ? "auction" : node.auctionId();
@@ -165,7 +166,7 @@ final class InspectorModel {
             row(of, "none", "The node has not joined a ring.");
             return;
         }
-        row(of + ": role", log.role(), "Follower, candidate, or leader of the group.");
+        row(of + ": role", log.role().word(), "Follower, candidate, or leader of the group.");
         row("epoch", number(log.epoch()), "The epoch of the current leader.");
         if (report != null) {
             row("promised", number(report.promisedEpoch()), "The node rejects lower epochs, which fences off former leaders.");

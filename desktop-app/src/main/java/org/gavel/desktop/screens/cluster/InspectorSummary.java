@@ -148,7 +148,7 @@ record InspectorSummary(NodeView node, ClusterView view) {
             case HEARTBEAT -> suspects == 0 ? "Suspects no peer" : "Suspects " + Plurals.count(suspects, "peer");
             case MULTICAST -> auction == null ? "Not in an auction" : "Delivered up to " + auction.commitIndex();
             case RING -> status.view() == null || status.view().isEmpty() ? "No view" : "View " + status.view();
-            case DISCOVERY -> ClusterPhrases.capitalised(status.phase());
+            case DISCOVERY -> ClusterPhrases.capitalised(status.phase().word());
             case LINK -> status.address();
         };
     }

@@ -23,6 +23,7 @@ import org.gavel.protocol.monitor.GroupMember;
 import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.protocol.monitor.NodeStatus.LogStatus;
 import org.gavel.protocol.monitor.Remedy;
+import org.gavel.protocol.replication.GroupStatus;
 
 /**
  * Keeps the votes and logs of an electing group at the step on show. The nodes' reports at that instant may already
@@ -32,7 +33,7 @@ import org.gavel.protocol.monitor.Remedy;
  * @param isDecided whether the step shows the new leader
  */
 record StepAccounts(ClusterView view, ElectionScript script, boolean isDecided) {
-    private static final Set<String> LEADING = Set.of("leader", "serving");
+    private static final Set<GroupStatus.Role> LEADING = Set.of(GroupStatus.Role.LEADER, GroupStatus.Role.SERVING);
 
     /**
      * Returns the accounts for the step.

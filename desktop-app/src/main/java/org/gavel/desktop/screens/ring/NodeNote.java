@@ -153,11 +153,11 @@ record NodeNote(String state, String detail, Warning warning) {
 
     private static String phase(NodeView node) {
         return switch (node.status().phase()) {
-            case "searching" -> "looking for a ring";
-            case "founding" -> "forming a ring";
-            case "joining" -> "joining the ring";
-            case "bound" -> "waiting for its ring";
-            default -> "";
+            case SEARCHING -> "looking for a ring";
+            case FOUNDING -> "forming a ring";
+            case JOINING -> "joining the ring";
+            case BOUND -> "waiting for its ring";
+            case MEMBER, UNKNOWN -> "";
         };
     }
 

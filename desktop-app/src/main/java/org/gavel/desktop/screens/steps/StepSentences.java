@@ -223,8 +223,8 @@ record StepSentences(PausedInstant instant, Function<String, MoneyFormat> moneyO
         boolean led = instant.statuses().stream()
                 .flatMap(status -> status.perAuction().stream())
                 .anyMatch(status -> group.isOfRing()
-                        ? status.duty() == Duty.INM
-                        : status.duty() == Duty.ACTIVE && status.auctionId().equals(group.auctionId()));
+                        ? status.role() == Duty.INM
+                        : status.role() == Duty.ACTIVE && status.auctionId().equals(group.auctionId()));
         String state =
                 switch (led || !group.isCounted() || group.state() == GroupState.PAUSED
                         ? group.state()

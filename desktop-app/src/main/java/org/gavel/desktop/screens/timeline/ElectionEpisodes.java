@@ -13,6 +13,7 @@ import org.gavel.protocol.explain.ElectionMessage;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /** Groups the events of each finished election, and divides them into phases. */
 final class ElectionEpisodes {
@@ -94,7 +95,7 @@ final class ElectionEpisodes {
         if (event.atMs() < account.sinceMs()) {
             return false;
         }
-        if (event.protocol().equals("heartbeat")) {
+        if (event.isFrom(TraceProtocol.HEARTBEAT)) {
             boolean takesPart =
                     account.candidates().isEmpty() || account.candidates().contains(event.node());
             return takesPart && event.subject().equals(account.former()) && event.atMs() <= account.atMs();
@@ -135,7 +136,7 @@ final class ElectionEpisodes {
                 && (event.epoch() == account.epoch() || event.group() == Links.NODE_GROUP);
         if (entry.isEnd()) {
             return Stage.CRASH;
-        } else if (event.protocol().equals("heartbeat")) {
+        } else if (event.isFrom(TraceProtocol.HEARTBEAT)) {
             return Stage.SUSPECTED;
         } else if (ofWinner && event.is(TraceKind.NOMINATED)) {
             return Stage.NOMINATED;

@@ -4,6 +4,7 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.AuctionTraceKind;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /** The shape of a mark in the diagram. */
 enum Symbol {
@@ -27,7 +28,7 @@ enum Symbol {
             return CRASH;
         } else if (entry.isStart()) {
             return START;
-        } else if (event.is(TraceKind.SERVING) && event.protocol().equals("replication")) {
+        } else if (event.is(TraceKind.SERVING) && event.isFrom(TraceProtocol.REPLICATION)) {
             return event.group() == Links.RING_GROUP ? MANAGER : AUCTIONEER;
         }
         return switch (event.type()) {

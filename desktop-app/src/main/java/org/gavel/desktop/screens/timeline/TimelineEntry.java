@@ -6,6 +6,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /**
  * One line of the log, and possibly one mark in the diagram.
@@ -29,7 +30,7 @@ record TimelineEntry(long number, long atMs, TraceEvent event, String client, El
         TraceEvent event = TraceEvent.of(
                 election.atMs(),
                 account.leader(),
-                "election",
+                TraceProtocol.ELECTION.word(),
                 TraceKind.RESULT.word(),
                 account.group(),
                 Uid.NOBODY,

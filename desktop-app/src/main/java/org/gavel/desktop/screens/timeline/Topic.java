@@ -1,7 +1,9 @@
 package org.gavel.desktop.screens.timeline;
 
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.monitor.RecordingLines;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /** The filter above the diagram. */
 enum Topic {
@@ -16,10 +18,12 @@ enum Topic {
         }
         TraceEvent event = entry.event();
         if (this == BIDS) {
-            return Way.of(event) == Way.BID || event.protocol().equals("auction") || RecordingLines.isOfLostBid(event);
+            return Way.of(event) == Way.BID
+                    || event.isFrom(AuctionTraceSource.AUCTION)
+                    || RecordingLines.isOfLostBid(event);
         }
-        return event.protocol().equals("election")
-                || event.protocol().equals("heartbeat")
+        return event.isFrom(TraceProtocol.ELECTION)
+                || event.isFrom(TraceProtocol.HEARTBEAT)
                 || event.isOfLeadership()
                 || Way.of(event) == Way.PROMISE;
     }

@@ -2,6 +2,7 @@ package org.gavel.desktop.screens.timeline;
 
 import java.util.Set;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /** The exchange that a message belongs to. */
 enum Way {
@@ -23,7 +24,7 @@ enum Way {
             case "prepare", "promise", "refusal", "fetch", "fetched" -> PROMISE;
             case "submit", "append", "held", "commit", "committed", "delivered" -> BID;
             case "elected" -> ANNOUNCEMENT;
-            default -> event.message() != 0 && event.protocol().equals("election") ? TOKEN : NONE;
+            default -> event.message() != 0 && event.isFrom(TraceProtocol.ELECTION) ? TOKEN : NONE;
         };
     }
 

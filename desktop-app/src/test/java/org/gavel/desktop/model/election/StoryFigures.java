@@ -13,6 +13,7 @@ import org.gavel.protocol.explain.FailoverTime;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Succession;
 
 /** Compares the count and the times of a told election with what the simulator saw. */
@@ -39,7 +40,7 @@ record StoryFigures(StoryTruth truth, boolean isLossy) {
         if (told.phases().electionMs() == Succession.UNKNOWN) {
             assertThat(truth.all(
                             told.log(),
-                            event -> event.protocol().equals("election") && event.epoch() <= told.formerEpoch()))
+                            event -> event.isFrom(TraceProtocol.ELECTION) && event.epoch() <= told.formerEpoch()))
                     .as("only a winner that took part in an earlier election may not know when its own began: %s", told)
                     .anyMatch(one -> one.event().node().equals(told.leader()));
             assertThat(told.isWhole()).as(() -> describe(told)).isFalse();
@@ -115,7 +116,7 @@ record StoryFigures(StoryTruth truth, boolean isLossy) {
     private Stream<Traced> steps(ElectionAccount told) {
         return truth.all(
                 told.log(),
-                event -> event.protocol().equals("election")
+                event -> event.isFrom(TraceProtocol.ELECTION)
                         && event.epoch() > told.formerEpoch()
                         && event.epoch() <= told.epoch());
     }

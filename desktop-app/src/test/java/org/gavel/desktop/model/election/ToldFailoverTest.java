@@ -15,6 +15,7 @@ import org.gavel.protocol.explain.ElectionMessage.Kind;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -131,7 +132,7 @@ class ToldFailoverTest {
         ElectionAccount account = explain(event -> true);
         assertThat(account.isWhole()).isTrue();
         assertThat(sent)
-                .filteredOn(event -> event.protocol().equals("election") && event.isSending())
+                .filteredOn(event -> event.isFrom(TraceProtocol.ELECTION) && event.isSending())
                 .hasSize(account.messages());
     }
 
@@ -139,7 +140,7 @@ class ToldFailoverTest {
     void shouldNotCountAnAnnouncementThatWasCutShortAsALap() {
         List<TraceEvent> sent = new ArrayList<>();
         world.traces(event -> {
-            if (event.protocol().equals("election")
+            if (event.isFrom(TraceProtocol.ELECTION)
                     && event.isSending()
                     && sent.add(event)
                     && event.is(TraceKind.ELECTED_SENT)

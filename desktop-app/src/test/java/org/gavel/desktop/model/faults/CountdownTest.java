@@ -7,12 +7,13 @@ import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.junit.jupiter.api.Test;
 
 class CountdownTest {
-    private static final NodeStatus AUCTIONEER = Statuses.of(1, 2, "active", "lamp-1", null);
+    private static final NodeStatus AUCTIONEER = Statuses.of(1, 2, Duty.ACTIVE, "lamp-1", null);
 
     private final FakeFeed feed = new FakeFeed();
     private final ClusterModel model = new ClusterModel();
@@ -104,7 +105,7 @@ class CountdownTest {
         report(60_000);
         after(1_000, true);
         feed.lose(AUCTIONEER, DownCause.CRASHED);
-        feed.say(Statuses.of(2, 3, "active", "lamp-1", null));
+        feed.say(Statuses.of(2, 3, Duty.ACTIVE, "lamp-1", null));
         assertThat(after(1_000, false)).isEqualTo(58_000);
         report(61_000);
         assertThat(after(0, false)).isEqualTo(58_000);

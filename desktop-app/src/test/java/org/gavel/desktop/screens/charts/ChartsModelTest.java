@@ -12,6 +12,7 @@ import org.gavel.desktop.feed.NodePower;
 import org.gavel.desktop.feed.NodeReport;
 import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.testing.Statuses;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class ChartsModelTest {
         nowMs += 1_000;
         List<NodeReport> reports = new ArrayList<>();
         for (int i = 0; i < RING; i++) {
-            NodeStatus s = Statuses.of(i, RING, i == 0 ? "inm" : i == 1 ? "active" : "follower", i == 0 ? "" : "lamp-1", null);
+            NodeStatus s = Statuses.of(i, RING, i == 0 ? Duty.INM : i == 1 ? Duty.ACTIVE : Duty.FOLLOWER, i == 0 ? "" : "lamp-1", null);
             NodeStatus.Details d = s.details();
             NodeStatus.LinkReport link = new NodeStatus.LinkReport(20, 15, 0, 3, 0, 0, 4, roundTripsMicros.length == 0 ? 210 : roundTripsMicros[i]);
             NodeStatus told = new NodeStatus(s.uid(), s.name(), s.address(), s.incarnation(), s.phase(), s.role(), s.auctionId(), s.view(), s.epoch(), s.inm(),

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /** Checks that each line of the Activity list has happened. */
 final class ActivityChecks {
@@ -29,7 +30,7 @@ final class ActivityChecks {
         lastSeen = List.copyOf(cluster.world.nodes());
         startMs = cluster.watched.view().nowMs();
         cluster.world.traces(event -> {
-            if (event.is(TraceKind.SERVING) && event.protocol().equals("replication")) {
+            if (event.is(TraceKind.SERVING) && event.isFrom(TraceProtocol.REPLICATION)) {
                 note(cluster.world.nameOf(event.node())
                         + (event.group() == Links.RING_GROUP ? " became manager" : " became auctioneer"));
             } else if (event.is(TraceKind.JOINED)) {

@@ -16,6 +16,7 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BidPanel;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccount.Cause;
 import org.gavel.protocol.explain.ElectionMessages;
@@ -25,6 +26,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.replication.GroupStatus;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Finding;
@@ -131,8 +133,8 @@ class ActivityModelTest {
 
     private static NodeStatus auctioneer(int node, long epoch) {
         NodeStatus.LogStatus log =
-                new NodeStatus.LogStatus("leader", epoch, 1, 1, List.of(epoch + ".1+"), "", null, null);
-        return Statuses.of(node, RING, "active", "lamp-1", log);
+                new NodeStatus.LogStatus(GroupStatus.Role.LEADER, epoch, 1, 1, List.of(epoch + ".1+"), "", null, null);
+        return Statuses.of(node, RING, Duty.ACTIVE, "lamp-1", log);
     }
 
     @Test

@@ -22,6 +22,8 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.client.NoAnswerException;
+import org.gavel.protocol.client.status.Duty;
+import org.gavel.protocol.election.ElectionState;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -138,7 +140,7 @@ class ClusterScreenTest {
 
     @Test
     void shouldKillOnlyAfterTheQuestionAndNotByAStrayEnter() {
-        feed.say(Statuses.of(2, RING, "active", "lamp-3", null));
+        feed.say(Statuses.of(2, RING, Duty.ACTIVE, "lamp-3", null));
         open();
         focus(2);
         robot.push(KeyCode.K);
@@ -345,9 +347,9 @@ class ClusterScreenTest {
         String sixty = "a-node-whose-name-has-sixty-letters-because-somebody-wanted-it";
         NodeStatus s = Statuses.member(1, RING);
         feed.say(new NodeStatus(s.uid(), sixty, s.address(), 1, s.phase(), s.role(), "", s.view(), 1, s.inm(), false, s.successor(), s.predecessor(),
-            List.of(), "IDLE", null, null, List.of(), 0, 0, 0, s.details()));
+            List.of(), ElectionState.IDLE, null, null, List.of(), 0, 0, 0, s.details()));
         for (int i = 4; i < RING; i++) {
-            feed.say(Statuses.with(Statuses.member(i, RING), "idle", "", List.of(), i == 4));
+            feed.say(Statuses.with(Statuses.member(i, RING), Duty.IDLE, "", List.of(), i == 4));
         }
         open(feed, TestWindow.preferences().withDark(true), false, RING);
         feed.pass(3_100);

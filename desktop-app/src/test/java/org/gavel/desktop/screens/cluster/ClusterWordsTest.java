@@ -10,7 +10,10 @@ import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.NodeView;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
+import org.gavel.protocol.client.status.Duty;
+import org.gavel.protocol.election.ElectionState;
 import org.gavel.protocol.monitor.DownCause;
+import org.gavel.protocol.monitor.NodePhase;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,7 +64,7 @@ class ClusterWordsTest {
 
     @Test
     void shouldNameNodeAndRoleBeforeAKill() {
-        feed.say(Statuses.of(2, 6, "active", "lamp-3", null));
+        feed.say(Statuses.of(2, 6, Duty.ACTIVE, "lamp-3", null));
         assertThat(NodeAction.KILL.question(node(2), List.of())).isEqualTo("Kill amber (auctioneer of lamp-3)?");
     }
 
@@ -78,16 +81,16 @@ class ClusterWordsTest {
     void shouldReadTheStatusOfAnOlderNodeWithoutDetails(InspectorSection tab) {
         NodeStatus s = Statuses.member(1, 6);
         feed.say(new NodeStatus(s.uid(), s.name(), s.address(), s.incarnation(), s.phase(), s.role(), "", s.view(), 1, s.inm(), false, null, null, null,
-            "IDLE", null, null, null, 0, 0, 0, null));
+            ElectionState.IDLE, null, null, null, 0, 0, 0, null));
         ClusterView view = model.absorb(feed.take());
         assertThat(InspectorModel.rows(tab, view.node(Statuses.uid(1)).orElseThrow(), view)).isNotEmpty();
     }
 
     @Test
     void shouldSayWhatABoundNodeWaitsForAndTheWayOut() {
-        NodeStatus s = Statuses.of(1, 6, "follower", "lamp-3", null);
-        feed.say(new NodeStatus(s.uid(), s.name(), s.address(), s.incarnation(), "bound", s.role(), s.auctionId(), s.view(), 1, s.inm(), false, null, null, null,
-            "IDLE", null, null, null, 0, 0, 0, null));
+        NodeStatus s = Statuses.of(1, 6, Duty.FOLLOWER, "lamp-3", null);
+        feed.say(new NodeStatus(s.uid(), s.name(), s.address(), s.incarnation(), NodePhase.BOUND, s.role(), s.auctionId(), s.view(), 1, s.inm(), false, null, null, null,
+            ElectionState.IDLE, null, null, null, 0, 0, 0, null));
         assertThat(InspectorModel.rows(InspectorSection.DISCOVERY, node(1), model.absorb(feed.take()))).anySatisfy(row ->
             assertThat(row.meaning()).contains("waits for that auction's ring", "restart it"));
     }

@@ -33,6 +33,7 @@ import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.LogPage;
+import org.gavel.protocol.monitor.NodePhase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
@@ -264,7 +265,7 @@ class FaultMenuTest {
                 view -> view.alive() == nodes
                         && view.leaders().agreed()
                         && view.nodes().stream()
-                                .allMatch(node -> node.status().phase().equals("member")
+                                .allMatch(node -> node.status().phase() == NodePhase.MEMBER
                                         && node.status().view().equals(view.viewId())));
     }
 

@@ -19,6 +19,7 @@ import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Visibility;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.status.Duty;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -51,7 +52,7 @@ class FocusTabsTest {
     @BeforeEach
     void open() {
         for (int i = 1; i <= 4; i++) {
-            feed.say(Statuses.of(i, RING, i == 1 ? "active" : "follower", "lamp-1", null));
+            feed.say(Statuses.of(i, RING, i == 1 ? Duty.ACTIVE : Duty.FOLLOWER, "lamp-1", null));
         }
         window = TestWindow.open(feed);
     }
@@ -83,7 +84,7 @@ class FocusTabsTest {
                 "the lamp is on show",
                 () -> words(ClusterIds.SIDE).contains("125.00") && outlined().isEmpty());
         for (int i = 5; i <= 8; i++) {
-            feed.say(Statuses.of(i, RING, i == 5 ? "active" : "follower", "vase-2", null));
+            feed.say(Statuses.of(i, RING, i == 5 ? Duty.ACTIVE : Duty.FOLLOWER, "vase-2", null));
         }
         list(LAMP, VASE);
         choose("Tall vase");

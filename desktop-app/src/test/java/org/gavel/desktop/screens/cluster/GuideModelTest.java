@@ -18,6 +18,7 @@ import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.node.tools.recording.InferredElections;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
@@ -50,7 +51,7 @@ class GuideModelTest {
 
     private void startAuction() {
         for (int i = 1; i <= 4; i++) {
-            feed.say(Statuses.of(i, RING, i == 1 ? "active" : "follower", "lamp-1", null));
+            feed.say(Statuses.of(i, RING, i == 1 ? Duty.ACTIVE : Duty.FOLLOWER, "lamp-1", null));
         }
     }
 
@@ -129,7 +130,7 @@ class GuideModelTest {
     @Test
     void shouldNotOfferToKillAnAuctioneerThatAllowsNoFaults() {
         startAuction();
-        feed.say(Statuses.allowingFaults(Statuses.of(1, RING, "active", "lamp-1", null), false));
+        feed.say(Statuses.allowingFaults(Statuses.of(1, RING, Duty.ACTIVE, "lamp-1", null), false));
         assertThat(states(LAMP, true)).containsExactly(DONE, DONE, WAITING);
         assertThat(guide.steps().get(2).detail()).isEqualTo("cedar does not allow faults");
     }

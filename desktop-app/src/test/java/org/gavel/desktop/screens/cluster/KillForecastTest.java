@@ -6,6 +6,7 @@ import org.gavel.desktop.model.ClusterModel;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
+import org.gavel.protocol.client.status.Duty;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the kill dialog predicts for each role. The manager is birch, and cedar is the auctioneer. */
@@ -13,7 +14,7 @@ class KillForecastTest {
     private static String forecast(int victim, int nodes, int followers) {
         FakeFeed feed = FakeFeed.ringOf(nodes);
         for (int i = 1; i <= 1 + followers; i++) {
-            feed.say(Statuses.of(i, nodes, i == 1 ? "active" : "follower", "lamp-1", null));
+            feed.say(Statuses.of(i, nodes, i == 1 ? Duty.ACTIVE : Duty.FOLLOWER, "lamp-1", null));
         }
         ClusterView view = new ClusterModel().absorb(feed.take());
         return KillForecast.of(view.node(Statuses.uid(victim)).orElseThrow(), view);

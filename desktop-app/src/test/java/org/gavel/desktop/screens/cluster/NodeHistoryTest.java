@@ -120,7 +120,7 @@ class NodeHistoryTest {
 
     private SimulatedNode victim(Random random) {
         List<SimulatedNode> leaders = world.livingNodes().stream()
-                .filter(node -> Role.of(node.status().duty()).leads() || random.nextInt(4) == 0)
+                .filter(node -> Role.of(node.status().role()).leads() || random.nextInt(4) == 0)
                 .toList();
         List<SimulatedNode> nodes = leaders.isEmpty() ? world.livingNodes() : leaders;
         return nodes.get(random.nextInt(nodes.size()));

@@ -20,6 +20,7 @@ import org.gavel.protocol.monitor.GroupMember.Vote;
 import org.gavel.protocol.monitor.NodePresence;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.Remedy;
+import org.gavel.protocol.replication.GroupStatus;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the panel "Votes and logs" says about constructed accounts. */
@@ -32,7 +33,8 @@ class VotesModelTest {
         List<String> tail = IntStream.rangeClosed(1, entries.length)
                 .mapToObj(index -> "3." + index + (index <= commit ? "+" : "-"))
                 .toList();
-        var log = new NodeStatus.LogStatus("follower", 3, entries.length, commit, tail, "", List.of(entries), null);
+        var log = new NodeStatus.LogStatus(
+                GroupStatus.Role.FOLLOWER, 3, entries.length, commit, tail, "", List.of(entries), null);
         return new GroupMember(new Uid(name.hashCode()), name, vote, presence, Optional.of(log), 4_000);
     }
 

@@ -217,7 +217,7 @@ class FaultSequenceTest {
                     .ifPresent(shown -> crowned.add(shown.script()));
         }
         List<Uid> successors = world.livingNodes().stream()
-                .filter(node -> node != former && Role.of(node.status().duty()) == Role.ACTIVE)
+                .filter(node -> node != former && Role.of(node.status().role()) == Role.ACTIVE)
                 .map(SimulatedNode::uid)
                 .toList();
         assertThat(crowned.stream()
@@ -291,7 +291,7 @@ class FaultSequenceTest {
         } else {
             boolean leader = random.nextInt(3) > 0;
             SimulatedNode victim = living.stream()
-                    .filter(node -> !leader || Role.of(node.status().duty()).leads())
+                    .filter(node -> !leader || Role.of(node.status().role()).leads())
                     .findFirst()
                     .orElse(living.get(0));
             note("kill " + victim.name());

@@ -66,7 +66,7 @@ final class LabFaults {
         List<SimulatedNode> living = new ArrayList<>(world.livingNodes());
         Collections.shuffle(living, random);
         SimulatedNode victim = living.stream()
-                .filter(node -> Role.of(node.status().duty()).leads() || random.nextInt(8) == 0)
+                .filter(node -> Role.of(node.status().role()).leads() || random.nextInt(8) == 0)
                 .findFirst()
                 .orElse(living.get(0));
         return random.nextBoolean()

@@ -12,9 +12,11 @@ import org.gavel.desktop.model.Role;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.NodePhase;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /** Records what the simulated nodes really were and did. Times are those of the feed's clock. */
 final class SimulationTruth {
@@ -93,16 +95,16 @@ final class SimulationTruth {
         NodeStatus status = node.status();
         NodeStatus.LogStatus log = status.auction();
         return new State(
-                Role.of(status.duty()),
+                Role.of(status.role()),
                 !status.auctionId().isEmpty() && !node.inside().isActive(),
-                "member".equals(status.phase()) ? Uid.parseHex(status.successor()) : null,
+                status.phase() == NodePhase.MEMBER ? Uid.parseHex(status.successor()) : null,
                 node.inside().isActive() && log != null && !log.notice().startsWith("paused"));
     }
 
     /** Notes the terms that begin. They are taken from the nodes' traces, because one can be shorter than a frame. */
     private void record(TraceEvent event) {
         if (event.isOfLeadership()
-                || event.protocol().equals("heartbeat")
+                || event.isFrom(TraceProtocol.HEARTBEAT)
                 || event.is(TraceKind.DRAINING)
                 || event.is(TraceKind.START)
                 || event.is(TraceKind.LEFT)) {
@@ -117,7 +119,7 @@ final class SimulationTruth {
         if (event.kind().equals("suspected") && (event.showsCrash() || isLossy)) {
             explainedSuspicions.add(event);
         }
-        if (event.protocol().equals("replication") && event.kind().equals("serving")) {
+        if (event.isFrom(TraceProtocol.REPLICATION) && event.kind().equals("serving")) {
             Uid former = leaders.put(event.group(), event.node());
             terms.add(new Term(event.group(), event.node(), former == null ? Uid.NOBODY : former, event.atMs()));
         }

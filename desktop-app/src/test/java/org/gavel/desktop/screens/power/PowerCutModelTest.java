@@ -17,6 +17,7 @@ import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.protocol.client.AuctionInfo;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
@@ -25,8 +26,9 @@ import org.junit.jupiter.api.Test;
 
 class PowerCutModelTest {
     private static final List<NodeStatus> NODES = IntStream.range(0, 3)
-            .mapToObj(i ->
-                    i == 0 ? Statuses.member(0, 3) : Statuses.of(i, 3, i == 1 ? "active" : "follower", "lamp-1", null))
+            .mapToObj(i -> i == 0
+                    ? Statuses.member(0, 3)
+                    : Statuses.of(i, 3, i == 1 ? Duty.ACTIVE : Duty.FOLLOWER, "lamp-1", null))
             .toList();
 
     private final FeedBuffer feed = new FeedBuffer();

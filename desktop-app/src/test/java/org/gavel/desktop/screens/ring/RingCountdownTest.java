@@ -14,7 +14,9 @@ import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.ui.BoardLine;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.monitor.NodeStatus.LogStatus;
+import org.gavel.protocol.replication.GroupStatus;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the text drawn in the middle of the ring follows the auction's clock. */
@@ -22,7 +24,12 @@ class RingCountdownTest {
     @Test
     void shouldKeepCountingWhileALayoutRequestIsPending() {
         FakeFeed feed = FakeFeed.ringOf(3);
-        feed.say(Statuses.of(1, 3, "active", "lamp-3", new LogStatus("leader", 1, 3, 3, List.of(), "", null, null)));
+        feed.say(Statuses.of(
+                1,
+                3,
+                Duty.ACTIVE,
+                "lamp-3",
+                new LogStatus(GroupStatus.Role.LEADER, 1, 3, 3, List.of(), "", null, null)));
         ClusterView view = new ClusterModel().absorb(feed.take());
         TestWindow window = TestWindow.open(new FakeFeed());
         try {

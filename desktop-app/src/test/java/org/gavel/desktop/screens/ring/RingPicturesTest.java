@@ -35,9 +35,11 @@ import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.testing.VirtualTime;
 import org.gavel.desktop.testing.WatchedWorld;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.replication.GroupStatus;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -339,15 +341,16 @@ class RingPicturesTest {
         FakeFeed feed = FakeFeed.ringOf(nodes);
         ClusterModel model = new ClusterModel();
         model.absorb(feed.take());
-        NodeStatus.LogStatus log =
-                new NodeStatus.LogStatus("follower", 1, 3, 2, List.of("1.1+", "1.2+", "1.3-"), "", null, null);
+        NodeStatus.LogStatus log = new NodeStatus.LogStatus(
+                GroupStatus.Role.FOLLOWER, 1, 3, 2, List.of("1.1+", "1.2+", "1.3-"), "", null, null);
         String last = Statuses.uid(nodes - 1).toString();
-        feed.say(Statuses.with(Statuses.member(0, nodes), "inm", Statuses.uid(0).toString(), List.of(last), false));
-        feed.say(Statuses.successor(Statuses.of(1, nodes, "follower", "lamp-3", log), Statuses.uid(3)));
-        feed.say(Statuses.of(2, nodes, "active", "lamp-3", log));
-        feed.say(Statuses.of(3, nodes, "follower", "lamp-3", log));
+        feed.say(Statuses.with(
+                Statuses.member(0, nodes), Duty.INM, Statuses.uid(0).toString(), List.of(last), false));
+        feed.say(Statuses.successor(Statuses.of(1, nodes, Duty.FOLLOWER, "lamp-3", log), Statuses.uid(3)));
+        feed.say(Statuses.of(2, nodes, Duty.ACTIVE, "lamp-3", log));
+        feed.say(Statuses.of(3, nodes, Duty.FOLLOWER, "lamp-3", log));
         feed.say(Statuses.named(Statuses.member(nodes - 1, nodes), "auction-house-node-with-forty-letters-in"));
-        feed.lose(Statuses.of(2, nodes, "active", "lamp-3", log), DownCause.CRASHED);
+        feed.lose(Statuses.of(2, nodes, Duty.ACTIVE, "lamp-3", log), DownCause.CRASHED);
         ClusterView v = model.absorb(feed.take());
         return new ClusterView(
                 v.nowMs(),

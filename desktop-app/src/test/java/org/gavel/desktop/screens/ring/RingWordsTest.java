@@ -14,9 +14,13 @@ import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.RoleMark.Kind;
 import org.gavel.node.tools.recording.TraceFile;
+import org.gavel.protocol.client.status.Duty;
+import org.gavel.protocol.election.ElectionState;
 import org.gavel.protocol.monitor.DownCause;
+import org.gavel.protocol.monitor.NodePhase;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.RecordingLines;
+import org.gavel.protocol.replication.GroupStatus;
 import org.gavel.protocol.wire.MalformedException;
 import org.junit.jupiter.api.Test;
 
@@ -92,11 +96,11 @@ class RingWordsTest {
 
     @Test
     void shouldSayThatALeaderInAnOldRecordingHasNoQuorum() throws MalformedException {
-        NodeStatus.LogStatus log =
-                new NodeStatus.LogStatus("leader", 1, 3, 2, List.of(), "paused: 1 of 3 voters", null, null);
+        NodeStatus.LogStatus log = new NodeStatus.LogStatus(
+                GroupStatus.Role.LEADER, 1, 3, 2, List.of(), "paused: 1 of 3 voters", null, null);
         List<String> lines = List.of(
                 RecordingLines.head("lab").toString(),
-                RecordingLines.of(1, Statuses.of(1, NODES, "active", "lamp-3", log))
+                RecordingLines.of(1, Statuses.of(1, NODES, Duty.ACTIVE, "lamp-3", log))
                         .toString());
         feed.say(TraceFile.of(lines).moments().get(0).status());
         assertThat(note(1)).isEqualTo("Auctioneer · no quorum");
@@ -104,13 +108,13 @@ class RingWordsTest {
 
     @Test
     void shouldSayWhatABoundNodeWaitsFor() {
-        NodeStatus s = Statuses.of(1, NODES, "follower", "lamp-3", null);
+        NodeStatus s = Statuses.of(1, NODES, Duty.FOLLOWER, "lamp-3", null);
         feed.say(new NodeStatus(
                 s.uid(),
                 s.name(),
                 s.address(),
                 1,
-                "bound",
+                NodePhase.BOUND,
                 s.role(),
                 s.auctionId(),
                 s.view(),
@@ -120,7 +124,7 @@ class RingWordsTest {
                 null,
                 null,
                 null,
-                "IDLE",
+                ElectionState.IDLE,
                 null,
                 null,
                 null,
@@ -136,12 +140,12 @@ class RingWordsTest {
     @Test
     void shouldShowTheAuctionAndItsClockInTheMiddle() {
         assertThat(CentreText.of(view(), "", List.of()).state()).isEqualTo("No auction is running");
-        feed.say(Statuses.of(1, NODES, "active", "lamp-3", null));
-        feed.say(Statuses.of(2, NODES, "follower", "lamp-3", null));
+        feed.say(Statuses.of(1, NODES, Duty.ACTIVE, "lamp-3", null));
+        feed.say(Statuses.of(2, NODES, Duty.FOLLOWER, "lamp-3", null));
         assertThat(CentreText.of(view(), "", board(false)))
                 .extracting(CentreText::title, CentreText::price, CentreText::clock, CentreText::state)
                 .containsExactly("Lamp", "€55", "8:44 left", "1 auctioneer, 1 follower");
-        feed.lose(Statuses.of(1, NODES, "active", "lamp-3", null), DownCause.CRASHED);
+        feed.lose(Statuses.of(1, NODES, Duty.ACTIVE, "lamp-3", null), DownCause.CRASHED);
         assertThat(CentreText.of(view(), "", board(true)))
                 .extracting(CentreText::clock, CentreText::state)
                 .containsExactly("Paused at 8:44", "Electing an auctioneer");

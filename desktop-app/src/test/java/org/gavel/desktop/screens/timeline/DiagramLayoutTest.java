@@ -20,6 +20,7 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
@@ -43,7 +44,7 @@ class DiagramLayoutTest {
         world = new World(seed, WorldSettings.DEFAULTS.withLasting(true));
         world.traceMessages();
         world.traces(event -> {
-            if (!event.protocol().equals("client") && !event.node().isNobody()) {
+            if (!event.isFrom(AuctionTraceSource.CLIENT) && !event.node().isNobody()) {
                 events.add(event);
                 buffer.events(List.of(event), 0);
             }

@@ -4,6 +4,7 @@ import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /** Counts infrequent events from the node's trace. */
 final class EventMeter {
@@ -49,7 +50,7 @@ final class EventMeter {
         switch (event.type()) {
             case STARTED -> elections.labelValues(group(event)).inc();
             case SERVING -> {
-                if (event.protocol().equals("replication")) {
+                if (event.isFrom(TraceProtocol.REPLICATION)) {
                     leaderships.labelValues(group(event)).inc();
                 }
             }

@@ -41,7 +41,7 @@ final class NodeSample {
     private void ring(NodeInspection node) {
         NodeStatus status = node.status();
         Map<String, Number> roles = new LinkedHashMap<>();
-        Stream.of(Duty.values()).forEach(duty -> roles.put(duty.word(), duty == status.duty() ? 1 : 0));
+        Stream.of(Duty.values()).forEach(duty -> roles.put(duty.word(), duty == status.role() ? 1 : 0));
         gauge("gavel_node_duty", "1 for this node's current role, 0 for the other roles", "duty", roles);
         gauge(
                 "gavel_ring_members",

@@ -149,7 +149,7 @@ final class ClusterReporter {
         Map<String, List<String>> acceptors = new LinkedHashMap<>();
         for (DirectoryEntry auction : current.ring().state().directory().auctionsRunning()) {
             AuctionMessage.ActiveReport report = replicas.auctioneerReport(auction);
-            if (isServing(auction) && AuctionStatus.of(report.state()).isServed() && keepsQuorum(report)) {
+            if (isServing(auction) && AuctionStatus.reportedAs(report.state()).isServed() && keepsQuorum(report)) {
                 acceptors.put(
                         auction.auctionId(),
                         reachableAcceptors(report).stream()
@@ -190,7 +190,7 @@ final class ClusterReporter {
         }
         return auctioneerOf(auction) != null
                 && isCurrent(auction)
-                && AuctionStatus.of(report.state()) != AuctionStatus.PAUSED;
+                && AuctionStatus.reportedAs(report.state()) != AuctionStatus.PAUSED;
     }
 
     /** An outdated report from another replica may still be stored, so the auctioneer's report wins. */
@@ -311,7 +311,7 @@ final class ClusterReporter {
             return paused(auction, new Nodes(active, followers, copies(auction, pause.get())), pause.get());
         }
         AuctionMessage.ActiveReport report = replicas.auctioneerReport(auction);
-        AuctionStatus reported = report == null ? AuctionStatus.RUNNING : AuctionStatus.of(report.state());
+        AuctionStatus reported = report == null ? AuctionStatus.RUNNING : AuctionStatus.reportedAs(report.state());
         Bidding bidding = report == null
                 ? Bidding.UNREPORTED
                 : bidding(

@@ -12,6 +12,7 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.Links;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.text.Names;
 import org.gavel.protocol.text.PlainText;
 import org.gavel.protocol.trace.TraceKind;
@@ -185,7 +186,8 @@ public final class FaultHandler {
     }
 
     private void trace(TraceKind kind, String sentence) {
-        context.trace("fault", kind, Links.NODE_GROUP, context.self().uid(), sentence);
+        context.trace(
+                AuctionTraceSource.FAULT, kind, Links.NODE_GROUP, context.self().uid(), sentence);
         onChange.run();
     }
 }

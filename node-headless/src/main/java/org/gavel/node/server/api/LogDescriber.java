@@ -2,7 +2,6 @@ package org.gavel.node.server.api;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.WeakHashMap;
@@ -49,7 +48,7 @@ final class LogDescriber {
         long wanted = NOTABLE - entries.stream().filter(EntrySummary::isNotable).count();
         LogEntry beforeTail = log.entry(status.lastIndex() - tail.size());
         return new NodeStatus.LogStatus(
-                status.role().name().toLowerCase(Locale.ROOT),
+                status.role(),
                 status.epoch(),
                 status.lastIndex(),
                 status.committedIndex(),

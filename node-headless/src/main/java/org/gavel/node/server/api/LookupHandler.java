@@ -17,9 +17,9 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.LookupState;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.FailureCause;
-import org.gavel.protocol.wire.Worded;
 
 /**
  * Tells clients where the manager and an auction's auctioneer are (protocol.md section 3). The auctioneer and the node
@@ -41,16 +41,6 @@ public final class LookupHandler {
     /** In a larger ring, the members together would bury a busy manager under the copies of one search. */
     private static final int FORWARDERS_AT_ONCE_MAX = 16;
 
-    /** The state of an auction, as a lookup reply reports it. */
-    private enum State implements Worded {
-        UNKNOWN,
-        ELECTING,
-        RUNNING,
-        PAUSED,
-        STANDSTILL,
-        FINISHED
-    }
-
     /**
      * What a reply says about the auction that the client asked for.
      *
@@ -58,7 +48,7 @@ public final class LookupHandler {
      * @param auctioneer null if none is reachable
      * @param notice why the auction is paused, or null
      */
-    private record Location(State state, long group, NodeRef auctioneer, String notice) {
+    private record Location(LookupState state, long group, NodeRef auctioneer, String notice) {
         static final Location NONE = new Location(null, 0, null, null);
     }
 
@@ -100,7 +90,8 @@ public final class LookupHandler {
             local.onLookup(sender);
         }
         if (isAuctioneer || isFinishedWithoutQuorum(local)) {
-            State state = local.isOver() ? State.FINISHED : local.isPaused() ? State.PAUSED : State.RUNNING;
+            LookupState state =
+                    local.isOver() ? LookupState.FINISHED : local.isPaused() ? LookupState.PAUSED : LookupState.RUNNING;
             reply(sender, lookup, new Location(state, local.number(), isAuctioneer ? context.self() : null, null));
             if (isAuctioneer && !forwarded) {
                 local.onLookupAnswered(sender);
@@ -121,7 +112,10 @@ public final class LookupHandler {
         if (auction == null) {
             // Without a quorum, this side of a partition cannot know what the other side has started.
             return new Location(
-                    current.ring().isLed() && !seemsCutOff() ? State.UNKNOWN : State.ELECTING, 0, null, null);
+                    current.ring().isLed() && !seemsCutOff() ? LookupState.UNKNOWN : LookupState.ELECTING,
+                    0,
+                    null,
+                    null);
         }
         long group = auction.assignment().group();
         boolean over = auction.stage().isOver();
@@ -133,12 +127,12 @@ public final class LookupHandler {
                 && !replicas.isWaitingWithout(auction, listed)) {
             // The lookup may not reach its followers. Witnesses that probed at once would slow a busy auctioneer down.
             context.detector().check(listed, FailureCause.CLIENT_WAITING);
-            return new Location(over ? State.FINISHED : State.RUNNING, group, listed, null);
+            return new Location(over ? LookupState.FINISHED : LookupState.RUNNING, group, listed, null);
         }
         return replicas.pauseOf(auction)
                 .map(pause -> new Location(
-                        State.STANDSTILL, group, null, health.observer().refusal(pause.account())))
-                .orElse(new Location(over ? State.FINISHED : State.ELECTING, group, null, null));
+                        LookupState.STANDSTILL, group, null, health.observer().refusal(pause.account())))
+                .orElse(new Location(over ? LookupState.FINISHED : LookupState.ELECTING, group, null, null));
     }
 
     /**
@@ -173,7 +167,7 @@ public final class LookupHandler {
                                 atCurrentAddress(managerWithQuorum()),
                                 withRelaysFirst(servers(view, lookup.requestId()), lookup, auction),
                                 lookup.auctionId(),
-                                auction.state() == null ? null : auction.state().word(),
+                                auction.state(),
                                 auction.group(),
                                 atCurrentAddress(auction.auctioneer()),
                                 auction.notice() == null ? ringNotice() : auction.notice()));

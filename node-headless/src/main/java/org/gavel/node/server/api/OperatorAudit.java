@@ -13,6 +13,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
@@ -52,7 +53,7 @@ public final class OperatorAudit {
             return; // The reply was lost, and the operator's client is retrying.
         }
         context.trace(
-                "operator",
+                AuctionTraceSource.OPERATOR,
                 TraceKind.WORD,
                 Links.NODE_GROUP,
                 subject,

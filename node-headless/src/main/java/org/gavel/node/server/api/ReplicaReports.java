@@ -20,6 +20,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.AuctioneerState;
 import org.gavel.protocol.messages.LogTail;
 import org.gavel.protocol.monitor.Accounting;
 import org.gavel.protocol.monitor.GroupAccount;
@@ -27,6 +28,7 @@ import org.gavel.protocol.monitor.MonitorJson;
 import org.gavel.protocol.replication.GroupReport;
 import org.gavel.protocol.replication.Replicas;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.MalformedException;
 
 /**
@@ -110,7 +112,7 @@ public final class ReplicaReports {
                     MonitorJson.readReport(report.group()),
                     context.host().nowMs()));
         } catch (MalformedException e) {
-            context.trace("monitor", TraceKind.UNREADABLE, Links.NODE_GROUP, from.uid(), e.getMessage());
+            context.trace(TraceProtocol.MONITOR, TraceKind.UNREADABLE, Links.NODE_GROUP, from.uid(), e.getMessage());
             return Optional.empty();
         }
     }
@@ -177,7 +179,7 @@ public final class ReplicaReports {
                         report.content.leaderName(),
                         report.content.bids(),
                         report.content.leftMs(),
-                        "running",
+                        AuctioneerState.RUNNING,
                         List.of(),
                         "",
                         List.of()))

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
+import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.membership.ViewPayload;
@@ -21,8 +23,10 @@ final class RingEntries {
     static EntrySummary ofOutcome(byte[] json) {
         try {
             RingOutcome outcome = json == null ? null : RingOutcome.fromJson(json);
-            boolean starts =
-                    outcome != null && outcome.type().equals("claim") && outcome.accepted() && !outcome.repeat();
+            boolean starts = outcome != null
+                    && outcome.type().equals(RingCommand.typeOf(DirectoryCommand.Claim.class))
+                    && outcome.accepted()
+                    && !outcome.repeat();
             return starts ? new EntrySummary(EntrySummary.START, null, null) : EntrySummary.COMMAND;
         } catch (MalformedException e) {
             return EntrySummary.COMMAND;

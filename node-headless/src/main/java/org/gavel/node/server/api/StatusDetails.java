@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.election.ElectionStatus;
 import org.gavel.protocol.identity.NodeRef;
@@ -57,7 +58,7 @@ final class StatusDetails {
                 current.view() == null ? 0 : current.view().size());
     }
 
-    static NodeStatus.OtherAuction other(AuctionGroup auction, String role, NodeStatus.LogStatus log) {
+    static NodeStatus.OtherAuction other(AuctionGroup auction, Duty role, NodeStatus.LogStatus log) {
         return new NodeStatus.OtherAuction(
                 auction.auctionId(),
                 role,

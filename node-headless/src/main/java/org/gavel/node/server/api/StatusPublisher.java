@@ -16,6 +16,7 @@ import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.membership.Membership;
 import org.gavel.protocol.monitor.LogPage;
+import org.gavel.protocol.monitor.NodePhase;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.Watchers;
 import org.gavel.protocol.ring.RingView;
@@ -144,8 +145,8 @@ public final class StatusPublisher {
                 self.name(),
                 context.host().address().toString(),
                 self.incarnation(),
-                current.membership().phaseWord(),
-                ownRole(auction).word(),
+                phase(),
+                ownRole(auction),
                 auction == null ? "" : auction.auctionId(),
                 view == null ? "" : view.id().toString(),
                 current.ring() == null ? 0 : current.ring().group().epoch(),
@@ -163,8 +164,8 @@ public final class StatusPublisher {
                                 .orElse(""),
                 suspicions,
                 current.ring() == null
-                        ? ""
-                        : current.ring().election().status().state().name(),
+                        ? null
+                        : current.ring().election().status().state(),
                 current.ring() == null ? null : logs.ring.status(current.ring().group()),
                 auction == null ? null : logs.auction.status(auction.group()),
                 heard,
@@ -175,11 +176,19 @@ public final class StatusPublisher {
                         context, current, health, auction, otherAuctions(auction, logs), links.counters(), faults));
     }
 
+    private NodePhase phase() {
+        return switch (current.membership().phase()) {
+            case SEARCHING -> current.membership().isWaitingForOwnRing() ? NodePhase.BOUND : NodePhase.SEARCHING;
+            case FOUNDING -> NodePhase.FOUNDING;
+            case JOINING -> NodePhase.JOINING;
+            case MEMBER -> NodePhase.MEMBER;
+        };
+    }
+
     private List<NodeStatus.OtherAuction> otherAuctions(AuctionGroup first, Describers logs) {
         return auctions.all().stream()
                 .filter(auction -> auction != first)
-                .map(auction ->
-                        StatusDetails.other(auction, ownRole(auction).word(), logs.auction.status(auction.group())))
+                .map(auction -> StatusDetails.other(auction, ownRole(auction), logs.auction.status(auction.group())))
                 .toList();
     }
 

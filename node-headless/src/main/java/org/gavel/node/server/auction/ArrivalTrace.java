@@ -3,6 +3,7 @@ package org.gavel.node.server.auction;
 import java.util.function.Supplier;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.monitor.AuctionTraceKind;
 import org.gavel.protocol.replication.SubmitResult;
 import org.gavel.protocol.trace.StepTrace;
@@ -57,7 +58,7 @@ final class ArrivalTrace {
     }
 
     private StepTrace step(AuctionTraceKind kind, NodeRef client, String sentence) {
-        return StepTrace.of("auction", kind, replica.number(), client, sentence);
+        return StepTrace.of(AuctionTraceSource.AUCTION, kind, replica.number(), client, sentence);
     }
 
     private static String name(NodeRef client) {

@@ -20,6 +20,7 @@ import org.gavel.protocol.monitor.DeliveryReport;
 import org.gavel.protocol.multicast.TotalOrderMulticast;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Message;
 
 /** The clients that follow an auction. They receive its committed log by total-order multicast. */
@@ -229,7 +230,7 @@ final class AttachedClients {
         attached.remove(client.peer());
         deliveredUpTo.remove(client.peer());
         context.trace(
-                "multicast",
+                TraceProtocol.MULTICAST,
                 TraceKind.CUT,
                 replica.number(),
                 client.uid(),

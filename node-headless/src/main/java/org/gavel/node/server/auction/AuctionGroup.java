@@ -18,11 +18,13 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.membership.LeaderElection;
 import org.gavel.protocol.membership.NodeGroupListener;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.replication.Configuration;
 import org.gavel.protocol.replication.GroupStatus;
 import org.gavel.protocol.replication.LazyOutcome;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.Succession;
@@ -271,7 +273,7 @@ public final class AuctionGroup {
             return;
         }
         context.trace(
-                "auction",
+                AuctionTraceSource.AUCTION,
                 TraceKind.RECOVERED,
                 number(),
                 Uid.NOBODY,
@@ -434,7 +436,7 @@ public final class AuctionGroup {
     public void onNoReplica(NodeRef member) {
         if (lostReplicas.onNoReplica(member)) {
             context.trace(
-                    "auction",
+                    AuctionTraceSource.AUCTION,
                     TraceKind.NO_COPY,
                     number(),
                     member.uid(),
@@ -529,7 +531,7 @@ public final class AuctionGroup {
         @Override
         public void onTakeOverFailed(long epoch, String reason) {
             context.trace(
-                    "replication",
+                    TraceProtocol.REPLICATION,
                     TraceKind.TAKE_OVER_FAILED,
                     number(),
                     Uid.NOBODY,
@@ -605,7 +607,7 @@ public final class AuctionGroup {
 
         @Override
         public void onCorruption(String description) {
-            context.trace("replication", TraceKind.CORRUPTION, number(), Uid.NOBODY, description);
+            context.trace(TraceProtocol.REPLICATION, TraceKind.CORRUPTION, number(), Uid.NOBODY, description);
         }
     }
 }

@@ -9,6 +9,8 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.AuctionTraceSource;
+import org.gavel.protocol.messages.QuorumNotice;
 import org.gavel.protocol.monitor.DeliveryReport;
 import org.gavel.protocol.replication.LazyOutcome;
 import org.gavel.protocol.replication.SubmitResult;
@@ -95,7 +97,7 @@ public final class Auctioneer {
         replacement.start();
         clients.start();
         context.trace(
-                "auction",
+                AuctionTraceSource.AUCTION,
                 TraceKind.SERVING,
                 replica.number(),
                 Uid.NOBODY,
@@ -279,7 +281,7 @@ public final class Auctioneer {
     void onResumed() {
         closer.extendLotsAfterInterruption();
         closer.setEndTimer();
-        announce(new Message.Notice("resumed", replica.auctionId() + " has resumed"));
+        announce(QuorumNotice.RESUMED.message(replica.auctionId() + " has resumed"));
     }
 
     /**
@@ -292,7 +294,7 @@ public final class Auctioneer {
     }
 
     private Message.Notice pausedNotice() {
-        return new Message.Notice("paused", reporter.pauseNotice(node.lastKnownRingState()));
+        return QuorumNotice.PAUSED.message(reporter.pauseNotice(node.lastKnownRingState()));
     }
 
     void onFollowerLost(NodeRef follower) {

@@ -22,6 +22,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.membership.Membership;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.replication.Configuration;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Acceptor;
@@ -172,7 +173,7 @@ public final class Auctions {
             return;
         }
         highestInmEpoch = assign.inmEpoch();
-        context.trace("auction", TraceKind.ASSIGNED, number, inm.uid(), "is assigned to " + assign.auctionId());
+        context.trace(AuctionTraceSource.AUCTION, TraceKind.ASSIGNED, number, inm.uid(), "is assigned to " + assign.auctionId());
         acceptOnceStored(inm, group);
         listener.onChanged();
     }
@@ -209,7 +210,7 @@ public final class Auctions {
                 } catch (MalformedException e) {
                     throw new IllegalStateException("the ring has accepted terms of " + sale.auctionId() + " that cannot be read: " + e.getMessage(), e);
                 }
-                context.trace("auction", TraceKind.ASSIGNED, number, Uid.NOBODY, "is assigned to " + sale.auctionId());
+                context.trace(AuctionTraceSource.AUCTION, TraceKind.ASSIGNED, number, Uid.NOBODY, "is assigned to " + sale.auctionId());
             }
         }
     }
@@ -314,7 +315,7 @@ public final class Auctions {
         } else {
             context.host().store().setAside(group.number(), group.number(), () -> { });
         }
-        context.trace("auction", TraceKind.LEFT, group.number(), context.self().uid(), (groups.isEmpty() ? "is idle again: " : "drops a replica: ") + group.auctionId() + " " + why);
+        context.trace(AuctionTraceSource.AUCTION, TraceKind.LEFT, group.number(), context.self().uid(), (groups.isEmpty() ? "is idle again: " : "drops a replica: ") + group.auctionId() + " " + why);
         listener.onChanged();
     }
 

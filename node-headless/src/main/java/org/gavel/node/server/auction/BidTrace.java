@@ -16,6 +16,7 @@ import org.gavel.protocol.replication.Sampling;
 import org.gavel.protocol.replication.SubmitResult;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
@@ -83,7 +84,7 @@ final class BidTrace {
                     .trace(TraceEvent.of(
                                     context.host().wallClockMs(),
                                     context.self().uid(),
-                                    "replication",
+                                    TraceProtocol.REPLICATION.word(),
                                     TraceKind.COMMITTED.word(),
                                     replica.number(),
                                     Uid.NOBODY,

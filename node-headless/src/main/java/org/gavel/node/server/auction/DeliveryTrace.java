@@ -12,6 +12,7 @@ import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.replication.Sampling;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 
@@ -117,7 +118,7 @@ final class DeliveryTrace {
                 .trace(TraceEvent.ofMessage(
                                 context.host().wallClockMs(),
                                 context.self().uid(),
-                                "multicast",
+                                TraceProtocol.MULTICAST.word(),
                                 kind.word(),
                                 replica.number(),
                                 client.bidder(),

@@ -2,12 +2,12 @@ package org.gavel.node.server.auction;
 
 import java.util.List;
 import org.gavel.protocol.auction.Standing;
-import org.gavel.protocol.client.AuctionStatus;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.host.Timers;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.AuctioneerState;
 import org.gavel.protocol.replication.ReplicatedGroup;
 
 /**
@@ -81,7 +81,7 @@ final class ManagerReports {
     }
 
     private void askToBeFreed() {
-        sendReport("over");
+        sendReport(AuctioneerState.OVER);
         timers.set(Timer.LINGER, context.settings().heartbeatMs());
     }
 
@@ -107,17 +107,22 @@ final class ManagerReports {
         }
     }
 
-    private String reportedState() {
-        return replica.state().isInBreak()
-                ? AuctionStatus.BREAK.word()
-                : replica.state().phase().word();
+    private AuctioneerState reportedState() {
+        if (replica.state().isInBreak()) {
+            return AuctioneerState.BREAK;
+        }
+        return switch (replica.state().phase()) {
+            case PENDING -> AuctioneerState.PENDING;
+            case RUNNING -> AuctioneerState.RUNNING;
+            case CLOSED -> AuctioneerState.CLOSED;
+        };
     }
 
     /**
      * Sends a report. An auction that has ended is never reported as paused: it needs no quorum, and its nodes should
      * be freed.
      */
-    private void sendReport(String stateName) {
+    private void sendReport(AuctioneerState state) {
         NodeRef manager = node.inm();
         if (manager != null) {
             reportedTo = manager;
@@ -143,7 +148,7 @@ final class ManagerReports {
                                                     - replica.state()
                                                             .clockMs(replica.clock()
                                                                     .nowMs())),
-                                    replica.isPaused() && !replica.isOver() ? "paused" : stateName,
+                                    replica.isPaused() && !replica.isOver() ? AuctioneerState.PAUSED : state,
                                     reportedAcceptors,
                                     replica.state().isSale()
                                             ? replica.state().terms().item().title()

@@ -70,7 +70,7 @@ final class NoReplicaResponder {
                                     listener.inm(),
                                     List.of(),
                                     auction.auctionId(),
-                                    auction.stage().word(),
+                                    auction.stage().lookupState(),
                                     number,
                                     auction.group().activeNode(),
                                     null));

@@ -11,6 +11,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.LookupState;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 
@@ -63,7 +64,7 @@ final class PendingLookups {
     void announceSelf(Consumer<NodeRef> onAnswered) {
         NodeRef self = context.links().current(context.self());
         Message reply = new AuctionMessage.LookupReply(
-                0, ViewId.NONE, self, manager.get(), List.of(), auctionId, "running", number, self, null);
+                0, ViewId.NONE, self, manager.get(), List.of(), auctionId, LookupState.RUNNING, number, self, null);
         context.links().broadcast(Links.NODE_GROUP, reply);
         long sinceMs = context.host().nowMs() - EXPIRY_MS;
         askedMs.forEach((client, atMs) -> {

@@ -6,6 +6,7 @@ import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.monitor.AuctionTraceKind;
 import org.gavel.protocol.trace.StepTrace;
 
@@ -64,7 +65,7 @@ final class ResultReporter {
         if (!mayBeUnderWay && context.links().send(to, replica.number(), message)) {
             if (!to.equals(sentTo)) {
                 context.trace(() -> StepTrace.of(
-                        "auction",
+                        AuctionTraceSource.AUCTION,
                         AuctionTraceKind.RESULT_REPORTED,
                         replica.number(),
                         to,

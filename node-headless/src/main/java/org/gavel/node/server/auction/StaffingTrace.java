@@ -4,6 +4,7 @@ import java.util.List;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.monitor.AuctionTraceKind;
 import org.gavel.protocol.replication.Configuration;
 import org.gavel.protocol.trace.StepTrace;
@@ -79,6 +80,6 @@ final class StaffingTrace {
     }
 
     private StepTrace step(Worded kind, NodeRef peer, String sentence) {
-        return StepTrace.of("auction", kind, group, peer, sentence);
+        return StepTrace.of(AuctionTraceSource.AUCTION, kind, group, peer, sentence);
     }
 }

@@ -9,6 +9,7 @@ import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.AuctionTraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /** The manager's access to the external catalogue's database, and what it knows about the database's health. */
 final class DatabaseAccess {
@@ -94,7 +95,7 @@ final class DatabaseAccess {
     }
 
     void trace(AuctionTraceKind kind, String sentence) {
-        context.trace("ring", kind, Links.RING_GROUP, Uid.NOBODY, sentence);
+        context.trace(TraceProtocol.RING, kind, Links.RING_GROUP, Uid.NOBODY, sentence);
     }
 
     /** Returns why the latest check failed, or an empty string if it did not. */

@@ -2,6 +2,7 @@ package org.gavel.node.server.context;
 
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Message;
 
@@ -14,6 +15,6 @@ public final class Strays {
     }
 
     public void drop(NodeRef sender, long group, Message message, String why) {
-        context.trace("auction", TraceKind.DROPPED, group, sender.uid(), "dropped " + message.wireType() + " from " + sender + ": " + why);
+        context.trace(AuctionTraceSource.AUCTION, TraceKind.DROPPED, group, sender.uid(), "dropped " + message.wireType() + " from " + sender + ": " + why);
     }
 }

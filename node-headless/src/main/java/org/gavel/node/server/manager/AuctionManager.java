@@ -25,8 +25,10 @@ import org.gavel.protocol.membership.ManagerDuties;
 import org.gavel.protocol.membership.MemberRules;
 import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.AuctioneerState;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
 
@@ -187,7 +189,7 @@ public final class AuctionManager implements ManagerDuties {
             }
         } catch (MalformedException e) {
             context.trace(
-                    "ring",
+                    TraceProtocol.RING,
                     TraceKind.UNKNOWN_COMMAND,
                     Links.RING_GROUP,
                     context.self().uid(),
@@ -261,7 +263,7 @@ public final class AuctionManager implements ManagerDuties {
                 && !report.title().equals(auction.assignment().item().title())) {
             ring.group().propose(new DirectoryCommand.Retitle(auction.auctionId(), report.title()).toBytes(), 0);
         }
-        if (report.state().equals("over")) {
+        if (report.state() == AuctioneerState.OVER) {
             ring.group().propose(new DirectoryCommand.Freed(auction.auctionId()).toBytes(), 0);
         } else if (!auction.stage().isOver()
                 && (auction.group().activeNode() == null || auction.group().epoch() < report.epoch())) {

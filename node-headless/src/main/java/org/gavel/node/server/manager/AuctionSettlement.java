@@ -17,6 +17,7 @@ import org.gavel.protocol.identity.EpochGeneration;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.monitor.AuctionTraceKind;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.trace.StepTrace;
@@ -71,7 +72,7 @@ public final class AuctionSettlement {
         if (reports.isAuctioneer(from, auction)
                 || !reports.isLed(auction) && trusted.stream().anyMatch(m -> m.sameStart(from))) {
             context.trace(() -> StepTrace.of(
-                    "auction",
+                    AuctionTraceSource.AUCTION,
                     AuctionTraceKind.RESULT_ACCEPTED,
                     auction.assignment().group(),
                     from,

@@ -10,6 +10,7 @@ import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.AuctioneerState;
 
 /** Holds what the auctioneers have reported to this manager. A new manager starts without any of it. */
 public final class AuctioneerReports {
@@ -68,7 +69,7 @@ public final class AuctioneerReports {
     private void noteWhoSells(AuctionMessage.ActiveReport report) {
         if (sells(report)) {
             sellingAtMs.put(report.auctionId(), context.host().nowMs());
-        } else if (report.state().equals("paused")) {
+        } else if (report.state() == AuctioneerState.PAUSED) {
             sellingAtMs.remove(report.auctionId());
         }
     }
@@ -132,7 +133,7 @@ public final class AuctioneerReports {
     }
 
     private boolean sells(AuctionMessage.ActiveReport report) {
-        return !report.state().equals("paused")
+        return report.state() != AuctioneerState.PAUSED
                 && lives(report.active())
                 && isRecent(heardAtMs.get(report.auctionId()));
     }

@@ -19,6 +19,7 @@ import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /**
  * Staffs a lab (protocol.md sections 6, 8 and 9). Any node may join, a dead one is evicted, and auctions get idle
@@ -122,7 +123,7 @@ final class LabStaffing implements RingStaffing {
             steppedDownMs = nowMs;
             stepDownReason = reasonToStepDown();
             context.trace(
-                    "election",
+                    TraceProtocol.ELECTION,
                     TraceKind.DRAINING,
                     Links.RING_GROUP,
                     Uid.NOBODY,

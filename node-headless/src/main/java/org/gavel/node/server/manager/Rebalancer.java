@@ -15,6 +15,7 @@ import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.trace.StepTrace;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /**
  * Moves a follower to another machine when that lets its auction survive the loss of any one (protocol.md section 9).
@@ -65,7 +66,7 @@ final class Rebalancer {
     private boolean isSteady(DirectoryEntry auction, AuctionMessage.ActiveReport report) {
         List<NodeRef> members = auction.group().members();
         return auction.stage() == AuctionStage.RUNNING
-                && AuctionStatus.of(report.state()).isServed()
+                && AuctionStatus.reportedAs(report.state()).isServed()
                 && !idle.isUnderWay(auction.auctionId())
                 && members.size() == AuctionGroup.MEMBERS
                 && report.members().size() == AuctionGroup.MEMBERS
@@ -85,7 +86,7 @@ final class Rebalancer {
             if (context.host().tracing()) {
                 context.host()
                         .trace(StepTrace.of(
-                                        "ring",
+                                        TraceProtocol.RING,
                                         TraceKind.REBALANCED,
                                         auction.assignment().group(),
                                         move.joining(),

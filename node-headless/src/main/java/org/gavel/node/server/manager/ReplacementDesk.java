@@ -17,7 +17,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.trace.TraceKind;
-import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /**
  * Finds nodes for a running auction that has lost some, on the manager (protocol.md section 9). It reserves an idle node in the ring's log, invites it,
@@ -153,7 +153,7 @@ final class ReplacementDesk {
             return;
         }
         idle.refused(from);
-        context.trace("ring", TraceKind.REFUSED, auction.assignment().group(), from.uid(), from + " refused to join " + auction.auctionId() + ": " + reply.reason());
+        context.trace(TraceProtocol.RING, TraceKind.REFUSED, auction.assignment().group(), from.uid(), from + " refused to join " + auction.auctionId() + ": " + reply.reason());
         staffing.onRefusal(from, auction, report);
     }
 

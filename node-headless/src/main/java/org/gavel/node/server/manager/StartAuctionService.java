@@ -13,7 +13,6 @@ import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.AuctionStage;
 import org.gavel.node.server.state.directory.DirectoryCommand;
 import org.gavel.node.server.state.directory.DirectoryEntry;
-import org.gavel.protocol.auction.AuctionPhase;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.RefusedException;
@@ -23,6 +22,8 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.AuctionTraceSource;
+import org.gavel.protocol.messages.AuctioneerState;
 import org.gavel.protocol.monitor.AuctionTraceKind;
 import org.gavel.protocol.trace.StepTrace;
 import org.gavel.protocol.wire.Acceptor;
@@ -296,8 +297,8 @@ public final class StartAuctionService {
         if (report == null) {
             return false;
         }
-        return report.state().equals(AuctionPhase.CLOSED.word())
-                || report.state().equals(AuctionPhase.RUNNING.word()) && report.endsInMs() < FREE_SOON_MS;
+        return report.state() == AuctioneerState.CLOSED
+                || report.state() == AuctioneerState.RUNNING && report.endsInMs() < FREE_SOON_MS;
     }
 
     private String refusal(DirectoryCommand.Start start) {
@@ -328,7 +329,8 @@ public final class StartAuctionService {
                 ? ""
                 : auction.assignment().sellerName();
         NodeRef named = new NodeRef(client.uid(), client.incarnation(), client.address(), seller, client.process());
-        return StepTrace.of("auction", kind, auction.assignment().group(), named, words + auction.auctionId());
+        return StepTrace.of(
+                AuctionTraceSource.AUCTION, kind, auction.assignment().group(), named, words + auction.auctionId());
     }
 
     private static String reason(DirectoryEntry auction) {

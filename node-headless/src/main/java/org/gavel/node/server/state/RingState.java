@@ -147,7 +147,7 @@ public final class RingState implements RingMachine {
         return switch (entry.kind()) {
             case CONFIG -> configure(entry).toJson();
             case COMMAND -> apply(entry.body()).toJson();
-            case EMPTY -> RingOutcome.accepted("config").toJson();
+            case EMPTY -> RingOutcome.accepted(RingOutcome.CONFIG).toJson();
         };
     }
 
@@ -157,7 +157,7 @@ public final class RingState implements RingMachine {
         try {
             view = ViewPayload.in(entry);
         } catch (MalformedException e) {
-            return RingOutcome.rejected("config", e.getMessage());
+            return RingOutcome.rejected(RingOutcome.CONFIG, e.getMessage());
         }
         if (hasUsersData() && !event.profile().isEvent()) { // An event's profile keeps track of its computers.
             formerMembers.addLeavers(before, view);
@@ -165,7 +165,7 @@ public final class RingState implements RingMachine {
         formerMembers.removeMembers(view);
         event.web().onView(view);
         directory.onView();
-        return RingOutcome.accepted("config");
+        return RingOutcome.accepted(RingOutcome.CONFIG);
     }
 
     /** Applies the body of a command. */

@@ -129,7 +129,7 @@ final class Demo implements AutoCloseable {
         }
         if (!cluster.await(c -> c.isSettled(nodeCount), TIMEOUT_MS)) {
             throw new NodeFailedException("the " + nodeCount + " nodes did not agree on one ring within " + TIMEOUT_MS / 1_000 + " s; they report: "
-                + cluster.statuses().stream().map(s -> s.name() + " " + s.phase() + " " + s.role() + " " + s.view()).toList(), null);
+                + cluster.statuses().stream().map(s -> s.name() + " " + s.phase().word() + " " + s.role() + " " + s.view()).toList(), null);
         }
         house = client("house");
         report.ring(Waiting.on(house.status()), sinceStartMs());
@@ -198,7 +198,7 @@ final class Demo implements AutoCloseable {
 
     /** Returns whether the auction lasted until a new auctioneer had accepted a bid. */
     private boolean killActive(StartResult auction) throws InterruptedException {
-        NodeStatus active = waits.duringAuction("its auctioneer was killed", ms -> cluster.awaitStatus(s -> s.duty() == Duty.ACTIVE, ms)).orElse(null);
+        NodeStatus active = waits.duringAuction("its auctioneer was killed", ms -> cluster.awaitStatus(s -> s.role() == Duty.ACTIVE, ms)).orElse(null);
         if (active == null) {
             return false;
         }
@@ -220,7 +220,7 @@ final class Demo implements AutoCloseable {
     }
 
     private void killManager() throws InterruptedException {
-        NodeStatus inm = cluster.awaitStatus(s -> s.duty() == Duty.INM, TIMEOUT_MS).orElseThrow(() -> DemoWaits.timeout("a manager was elected"));
+        NodeStatus inm = cluster.awaitStatus(s -> s.role() == Duty.INM, TIMEOUT_MS).orElseThrow(() -> DemoWaits.timeout("a manager was elected"));
         Moment kill = kill(inm);
         NodeStatus successor = cluster.awaitStatus(s -> isSuccessor(s, Duty.INM, inm), TIMEOUT_MS)
             .orElseThrow(() -> DemoWaits.timeout("a new manager took over from " + inm.name()));
@@ -232,7 +232,7 @@ final class Demo implements AutoCloseable {
 
     private Moment kill(NodeStatus node) throws InterruptedException {
         LocalNode process = processes.byUid(Uid.parseHex(node.uid())).orElseThrow(() -> new NodeFailedException(node.name() + " exited unexpectedly", null));
-        report.killing(new NodeInfo(node.uid(), node.name(), node.address(), node.duty(), node.auctionId(), node.incarnation(), 0, null));
+        report.killing(new NodeInfo(node.uid(), node.name(), node.address(), node.role(), node.auctionId(), node.incarnation(), 0, null));
         Moment moment = new Moment(System.nanoTime(), System.currentTimeMillis());
         process.kill();
         process.awaitEnd(TIMEOUT_MS);
@@ -264,7 +264,7 @@ final class Demo implements AutoCloseable {
     }
 
     private static boolean isSuccessor(NodeStatus status, Duty role, NodeStatus killed) {
-        return status.duty() == role && !status.uid().equals(killed.uid());
+        return status.role() == role && !status.uid().equals(killed.uid());
     }
 
     /** Ends everything: bidders, watchers, and every process. */

@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /** Picks, out of all that the nodes traced around a kill, what shows how it went: who noticed, every token, each step of the winner. What came of it says the election's sentence. */
 final class ElectionStory {
@@ -54,20 +55,19 @@ final class ElectionStory {
 
     /** One who noticed, each token's every hop, and the steps of the winner; what all members say alike is told once. */
     private boolean tells(TraceEvent event, long group) {
-        if (event.protocol().equals("heartbeat")) {
+        if (event.isFrom(TraceProtocol.HEARTBEAT)) {
             return event.subject().equals(killed) && told.add(event.kind());
         }
         if (event.group() != group) {
             return false;
         }
-        return switch (event.protocol()) {
+        if (event.isFrom(TraceProtocol.ELECTION)) {
             // Passed on is told by the token's being sent, which follows at once; the announcement by who hears of it.
-            case "election" -> !event.is(TraceKind.TOKEN_PASSED) && !event.is(TraceKind.ELECTED_SENT) && !event.is(TraceKind.ELECTED_RECEIVED)
+            return !event.is(TraceKind.TOKEN_PASSED) && !event.is(TraceKind.ELECTED_SENT) && !event.is(TraceKind.ELECTED_RECEIVED)
                     && (!event.is(TraceKind.ELECTED) || told.add(event.kind()));
-            case "replication" -> switch (event.type()) {
-                case PROMISED, SERVING, CANDIDATE, TAKE_OVER_FAILED -> true;
-                default -> false;
-            };
+        }
+        return event.isFrom(TraceProtocol.REPLICATION) && switch (event.type()) {
+            case PROMISED, SERVING, CANDIDATE, TAKE_OVER_FAILED -> true;
             default -> false;
         };
     }

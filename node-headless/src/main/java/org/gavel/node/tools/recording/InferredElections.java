@@ -17,6 +17,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.ElectionCause;
 import org.gavel.protocol.wire.ElectionRecord;
 import org.gavel.protocol.wire.ElectionRecord.Part;
@@ -85,7 +86,7 @@ public final class InferredElections {
     }
 
     private static boolean namesLeader(TraceEvent event) {
-        return event.protocol().equals("replication")
+        return event.isFrom(TraceProtocol.REPLICATION)
                 && (event.is(TraceKind.SERVING) || event.is(TraceKind.LED))
                 && event.epoch() > 0
                 && !event.subject().isNobody();
@@ -97,7 +98,7 @@ public final class InferredElections {
      */
     private static boolean sawElection(TraceEvent led, List<TraceEvent> events) {
         return events.stream()
-                .anyMatch(e -> e.protocol().equals("election")
+                .anyMatch(e -> e.isFrom(TraceProtocol.ELECTION)
                         && e.facts() != null
                         && e.node().equals(led.node())
                         && e.epoch() == led.epoch()
@@ -109,7 +110,7 @@ public final class InferredElections {
         return TraceEvent.of(
                         led.atMs(),
                         led.subject(),
-                        "replication",
+                        TraceProtocol.REPLICATION.word(),
                         TraceKind.SERVING.word(),
                         led.group(),
                         led.subject(),
@@ -139,7 +140,7 @@ public final class InferredElections {
                 .filter(e -> knowsFormer ? e.epoch() > formerEpoch : e.epoch() == epoch)
                 .toList();
         List<TraceEvent> election = own.stream()
-                .filter(e -> e.protocol().equals("election") && e.atMs() <= serving.atMs())
+                .filter(e -> e.isFrom(TraceProtocol.ELECTION) && e.atMs() <= serving.atMs())
                 .toList();
         if (first && election.isEmpty() && serving.group() == Links.RING_GROUP) {
             election = bootstrapEvents(
@@ -298,7 +299,7 @@ public final class InferredElections {
     private static List<TraceEvent> bootstrapEvents(TraceEvent serving, List<TraceEvent> all) {
         return all.stream()
                 .filter(e -> e.group() == Links.NODE_GROUP
-                        && e.protocol().equals("election")
+                        && e.isFrom(TraceProtocol.ELECTION)
                         && e.facts() != null
                         && e.atMs() <= serving.atMs())
                 .toList();
@@ -347,7 +348,7 @@ public final class InferredElections {
         return known
                 && since.stream()
                         .noneMatch(e -> e.isForgetting()
-                                || e.protocol().equals("heartbeat")
+                                || e.isFrom(TraceProtocol.HEARTBEAT)
                                         && e.atMs() <= endMs
                                         && !e.subject().equals(former)
                                         && !reporters.contains(e.subject()));

@@ -18,6 +18,7 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.LogEntry;
 
 /** Records a frame whenever a replica's log or role changes, and explains which log a new auctioneer adopts. */
@@ -159,7 +160,7 @@ final class LogRecorder {
 
     /** Follows a failover. When the nominee has adopted a log, it explains the choice if that concerns a bid. */
     Optional<Adoption> observe(TraceEvent event) {
-        if (!event.protocol().equals("replication")) {
+        if (!event.isFrom(TraceProtocol.REPLICATION)) {
             return Optional.empty();
         }
         switch (event.type()) {

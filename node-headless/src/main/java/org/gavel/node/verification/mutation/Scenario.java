@@ -12,6 +12,7 @@ import org.gavel.node.verification.simulation.WorldSettings;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /**
  * A small simulated auction that is easy to follow: a few nodes, one lamp, three bidders and one {@link FaultScript}. A
@@ -176,7 +177,7 @@ public final class Scenario {
         world.network()
                 .onTrace(
                         e -> !done[0]
-                                && e.protocol().equals("replication")
+                                && e.isFrom(TraceProtocol.REPLICATION)
                                 && e.is(TraceKind.PROMISED)
                                 && e.group() != Links.RING_GROUP,
                         e -> {

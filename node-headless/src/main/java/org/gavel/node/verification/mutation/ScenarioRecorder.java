@@ -16,12 +16,14 @@ import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.explain.ElectionAccounts;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.monitor.AuctionTraceKind;
 import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.RecordingLines;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Worded;
 
 /** Records a scenario, as a list of steps to read and as a recording for the desktop app's replay. */
@@ -130,7 +132,13 @@ final class ScenarioRecorder {
         }
         long group = node.inside().auctionNumber();
         onTrace(TraceEvent.of(
-                        monitorHost.wallClockMs(), node.uid(), "auction", kind.word(), group, Uid.NOBODY, sentence)
+                        monitorHost.wallClockMs(),
+                        node.uid(),
+                        AuctionTraceSource.AUCTION.word(),
+                        kind.word(),
+                        group,
+                        Uid.NOBODY,
+                        sentence)
                 .with(group, epoch, index, null)
                 .atLogicalTime(node.host().logicalClock().now()));
     }
@@ -139,8 +147,8 @@ final class ScenarioRecorder {
         elections.add(event);
         logs.observe(event).ifPresent(this::tellAdoption);
         if (running
-                && !event.protocol().equals("client")
-                && !event.protocol().equals("monitor")
+                && !event.isFrom(AuctionTraceSource.CLIENT)
+                && !event.isFrom(TraceProtocol.MONITOR)
                 && !event.node().isNobody()) {
             lines.add(RecordingLines.of(monitorHost.wallClockMs(), event));
         }

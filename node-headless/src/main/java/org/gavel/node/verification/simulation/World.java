@@ -391,7 +391,7 @@ public final class World {
         List<String> lines = new ArrayList<>();
         for (SimulatedNode node : nodes) {
             NodeStatus status = node.status();
-            lines.add(node + " " + status.phase() + ", " + status.role() + (status.auctionId().isEmpty() ? "" : " of " + status.auctionId()) + ", view " + status.view()
+            lines.add(node + " " + status.phase().word() + ", " + status.role() + (status.auctionId().isEmpty() ? "" : " of " + status.auctionId()) + ", view " + status.view()
                 + ", manager " + status.inm() + ", ring " + log(status.ringLog()) + (status.auction() == null ? "" : ", auction " + log(status.auction())
                 + copies(node)) + directory(node) + (status.suspicions().isEmpty() ? "" : ", suspects " + status.suspicions())
                 + (node.refusal().isEmpty() ? "" : ", refused: " + node.refusal()));
@@ -423,7 +423,7 @@ public final class World {
     }
 
     private static String log(NodeStatus.LogStatus log) {
-        return log == null ? "none" : log.role() + " in epoch " + log.epoch() + ", committed " + log.commitIndex() + " of " + log.lastIndex()
+        return log == null ? "none" : log.role().word() + " in epoch " + log.epoch() + ", committed " + log.commitIndex() + " of " + log.lastIndex()
             + (log.notice().isEmpty() ? "" : " (" + log.notice() + ")");
     }
 

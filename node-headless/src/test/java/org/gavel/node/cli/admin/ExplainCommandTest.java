@@ -19,6 +19,7 @@ import org.gavel.node.tools.recording.InferredElections;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
 import org.gavel.protocol.client.status.Duty;
+import org.gavel.protocol.election.ElectionState;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.host.udp.UdpHost;
 import org.gavel.protocol.host.udp.UdpHostSettings;
@@ -31,6 +32,7 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.monitor.NodePhase;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.monitor.Watchers;
 import org.gavel.protocol.trace.TraceEvent;
@@ -140,8 +142,8 @@ class ExplainCommandTest {
                         self.name(),
                         self.address().toString(),
                         1,
-                        "member",
-                        "inm",
+                        NodePhase.MEMBER,
+                        Duty.INM,
                         "",
                         "1.1",
                         1,
@@ -150,7 +152,7 @@ class ExplainCommandTest {
                         "",
                         "",
                         List.of(),
-                        "IDLE",
+                        ElectionState.IDLE,
                         null,
                         null,
                         List.of(),

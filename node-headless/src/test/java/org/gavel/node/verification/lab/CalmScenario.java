@@ -9,8 +9,10 @@ import java.util.stream.Collectors;
 import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.verification.lab.Round.Moment;
 import org.gavel.node.verification.lab.Scenario.Nodes;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /**
  * The scenario without a fault: the clients bid steadily while every core is busy, and any election, eviction or
@@ -29,7 +31,7 @@ record CalmScenario(int minutes, boolean startsLoad) {
     private static final long EVENTS_SHOWN_MS = 8_000;
 
     /** What a failover changes at a node. Epochs and views never return, so polling misses no change. */
-    private record Position(String role, String view, long ringEpoch, long auctionEpoch) {
+    private record Position(Duty role, String view, long ringEpoch, long auctionEpoch) {
         static Position of(NodeStatus status) {
             return new Position(status.role(), status.view(), epochOf(status.ringLog()), epochOf(status.auction()));
         }
@@ -65,7 +67,7 @@ record CalmScenario(int minutes, boolean startsLoad) {
     /** A manager hands over to an idle node with a higher ID. That is no failover, so it must happen first. */
     private static String pendingHandover(LabCluster cluster) {
         return cluster.watched().statuses().stream()
-                .filter(status -> status.role().equals("idle"))
+                .filter(status -> status.role() == Duty.IDLE)
                 .filter(status ->
                         status.inm().isEmpty() || Uid.parseHex(status.uid()).compareTo(Uid.parseHex(status.inm())) > 0)
                 .map(status -> status.name() + " is idle and has a higher ID than the manager")
@@ -99,7 +101,7 @@ record CalmScenario(int minutes, boolean startsLoad) {
                 .orElseThrow());
         if (!round.isSound()) {
             round.cluster().watched().eventsSince(System.currentTimeMillis() - EVENTS_SHOWN_MS).stream()
-                    .filter(event -> event.protocol().equals("heartbeat") || event.isOfLeadership())
+                    .filter(event -> event.isFrom(TraceProtocol.HEARTBEAT) || event.isOfLeadership())
                     .forEach(event -> round.complain(event.atMs() - start.wallMs() + " ms: "
                             + event.node().shortForm() + " " + event.sentence()));
             round.abandon();

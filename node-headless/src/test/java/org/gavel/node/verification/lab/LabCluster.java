@@ -27,8 +27,10 @@ import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.ClientSettings;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.client.NodeInfo;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.host.udp.BindAddress;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.monitor.NodePhase;
 import org.gavel.protocol.monitor.NodeStatus;
 
 /** A node on each host and two clients, seen from the bridge. */
@@ -254,9 +256,9 @@ final class LabCluster {
     // ---------------------------------------------------------------- state
 
     /** Who has that role now, one by lot if there are several; null if nobody has it. */
-    NodeStatus byRole(String role) {
+    NodeStatus byRole(Duty role) {
         Set<String> uids = livingUids();
-        List<NodeStatus> holders = watched.statuses().stream().filter(s -> s.role().equals(role) && uids.contains(s.uid())).toList();
+        List<NodeStatus> holders = watched.statuses().stream().filter(s -> s.role() == role && uids.contains(s.uid())).toList();
         return holders.isEmpty() ? null : holders.get(random.nextInt(holders.size()));
     }
 
@@ -275,8 +277,8 @@ final class LabCluster {
             return "only " + statuses.size() + " of " + uids.size() + " live nodes are responding";
         }
         NodeStatus first = statuses.get(0);
-        if (!statuses.stream().allMatch(s -> s.phase().equals("member") && s.view().equals(first.view()) && s.inm().equals(first.inm()))
-            || statuses.stream().noneMatch(s -> s.uid().equals(first.inm()) && s.role().equals("inm") && !s.caretaker())) {
+        if (!statuses.stream().allMatch(s -> s.phase() == NodePhase.MEMBER && s.view().equals(first.view()) && s.inm().equals(first.inm()))
+            || statuses.stream().noneMatch(s -> s.uid().equals(first.inm()) && s.role() == Duty.INM && !s.caretaker())) {
             return "the nodes have not formed a ring: " + describe();
         }
         ClusterStatus status = status();
@@ -309,7 +311,7 @@ final class LabCluster {
     /** All of them members of one ring, and free. */
     String notIdle() {
         String broken = brokenness("");
-        boolean busy = watched.statuses().stream().anyMatch(s -> !s.auctionId().isEmpty() || !s.role().equals("idle") && !s.role().equals("inm"));
+        boolean busy = watched.statuses().stream().anyMatch(s -> !s.auctionId().isEmpty() || s.role() != Duty.IDLE && s.role() != Duty.INM);
         return broken != null ? broken : busy ? "not all nodes are idle: " + describe() : null;
     }
 
@@ -326,7 +328,7 @@ final class LabCluster {
     }
 
     String describe() {
-        return watched.statuses().stream().map(s -> s.name() + " " + s.uid().substring(0, 4) + " " + s.phase() + " " + s.role() + " " + s.auctionId() + " view "
+        return watched.statuses().stream().map(s -> s.name() + " " + s.uid().substring(0, 4) + " " + s.phase().word() + " " + s.role() + " " + s.auctionId() + " view "
             + s.view() + " inm " + (s.inm().isEmpty() ? "-" : s.inm().substring(0, 4)) + (s.caretaker() ? " caretaker" : "")).toList().toString();
     }
 

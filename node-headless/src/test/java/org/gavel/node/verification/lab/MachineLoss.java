@@ -8,6 +8,7 @@ import org.gavel.node.verification.lab.LabNetwork.Machine;
 import org.gavel.node.verification.lab.Round.Moment;
 import org.gavel.node.verification.lab.Scenario.Nodes;
 import org.gavel.protocol.client.ClusterStatus;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.monitor.NodeStatus;
 
 /**
@@ -81,7 +82,7 @@ final class MachineLoss {
     private List<String> rolesOn(Machine machine) {
         return cluster.watched().statuses().stream()
                 .filter(status -> cluster.machineOf(status).equals(machine))
-                .map(NodeStatus::role)
+                .map(status -> status.role().word())
                 .toList();
     }
 
@@ -94,11 +95,11 @@ final class MachineLoss {
 
     /** Describes a machine whose loss would stop the auction or the ring, or returns null if there is none. */
     private String weakness() {
-        String auction = weakness("active", NodeStatus.Details::auctionLog);
-        return auction != null ? auction : weakness("inm", NodeStatus.Details::ringLog);
+        String auction = weakness(Duty.ACTIVE, NodeStatus.Details::auctionLog);
+        return auction != null ? auction : weakness(Duty.INM, NodeStatus.Details::ringLog);
     }
 
-    private String weakness(String role, Function<NodeStatus.Details, NodeStatus.LogReport> log) {
+    private String weakness(Duty role, Function<NodeStatus.Details, NodeStatus.LogReport> log) {
         NodeStatus leader = cluster.byRole(role);
         if (leader == null || leader.details() == null || log.apply(leader.details()) == null) {
             return "no node reports the role " + role;

@@ -15,6 +15,7 @@ import org.gavel.protocol.client.ItemInfo;
 import org.gavel.protocol.client.RefusedException;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.client.StartResult;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 
@@ -177,7 +178,7 @@ final class Round {
     }
 
     /** Whoever has that role now; a follower or idle node by lot. */
-    NodeStatus holder(String role) throws InterruptedException {
+    NodeStatus holder(Duty role) throws InterruptedException {
         cluster.watched().await(c -> cluster.byRole(role) != null, TAKE_OVER_MS);
         NodeStatus holder = cluster.byRole(role);
         if (holder == null) {
@@ -240,14 +241,14 @@ final class Round {
      * @param withinMs so long it is waited for
      * @return ms, or -1 if none took over
      */
-    long takeOver(String role, NodeStatus old, Moment fault, long withinMs) throws InterruptedException {
-        NodeStatus successor = cluster.watched().awaitStatus(s -> s.role().equals(role) && !s.uid().equals(old.uid()) && s.sentAtMs() >= fault.wallMs(), withinMs)
+    long takeOver(Duty role, NodeStatus old, Moment fault, long withinMs) throws InterruptedException {
+        NodeStatus successor = cluster.watched().awaitStatus(s -> s.role() == role && !s.uid().equals(old.uid()) && s.sentAtMs() >= fault.wallMs(), withinMs)
             .orElse(null);
         if (successor == null) {
             return -1;
         }
         long ms = successor.sentAtMs() - fault.wallMs();
-        if (role.equals("active")) {
+        if (role == Duty.ACTIVE) {
             // Its first status says that it serves; what is answered from then on is its own.
             long servesNs = fault.ns() + (ms - 1) * 1_000_000;
             if (!ledger.awaitAcceptedSince(servesNs, withinMs)) {
@@ -261,7 +262,7 @@ final class Round {
     }
 
     /** The same, and there must be one. */
-    long mustTakeOver(String role, NodeStatus old, Moment fault) throws InterruptedException {
+    long mustTakeOver(Duty role, NodeStatus old, Moment fault) throws InterruptedException {
         long ms = takeOver(role, old, fault, TAKE_OVER_MS);
         if (ms < 0) {
             complain("no node took over as " + role + " from " + old.name());

@@ -7,6 +7,7 @@ import java.util.List;
 import org.gavel.node.verification.lab.LabNetwork.Machine;
 import org.gavel.node.verification.lab.Round.Moment;
 import org.gavel.node.verification.lab.Scenario.Nodes;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.monitor.NodeStatus;
 
 /** All faults of the lab. */
@@ -25,16 +26,16 @@ final class Scenarios {
     private static final long ROLLING_AUCTION_MS = 60_000;
     /** Without hints nobody takes over before 5 s are over: a link counts as silent only then. */
     private static final long HINTED_MS_MAX = 3_000;
-    private static final List<String> LOADED_ROLES = List.of("active", "inm", "follower");
+    private static final List<Duty> LOADED_ROLES = List.of(Duty.ACTIVE, Duty.INM, Duty.FOLLOWER);
 
     private Scenarios() { }
 
     static List<Scenario> all(CalmScenario calm) {
         List<Scenario> all = new ArrayList<>();
-        for (String role : List.of("active", "inm", "follower", "idle")) {
+        for (Duty role : List.of(Duty.ACTIVE, Duty.INM, Duty.FOLLOWER, Duty.IDLE)) {
             all.add(scenario("kill-" + role, "kill -9 of the " + displayName(role) + ", then a restart or a replacement", KILL_AUCTION_MS, round -> kill(round, role)));
         }
-        for (String role : LOADED_ROLES) {
+        for (Duty role : LOADED_ROLES) {
             all.add(scenario("pause-" + role, "SIGSTOP of the " + displayName(role) + " for 10 s", 20_000, round -> pause(round, role)));
         }
         for (int percent : new int[] {1, 5, 20}) {
@@ -58,7 +59,7 @@ final class Scenarios {
         all.add(scenario("hints", "kill -9 of the auctioneer; 'port unreachable' across hosts makes the failover fast", KILL_AUCTION_MS, Scenarios::hints));
         all.add(scenario("no-hints", "kill -9 of the auctioneer while 'port unreachable' is blocked, as if its machine had failed", 20_000, Scenarios::noHints));
         all.add(new Scenario("peers", "broadcasts blocked: a ring forms with --peer alone, then the auctioneer is killed", KILL_AUCTION_MS, Nodes.BY_SEEDS,
-            round -> kill(round, "active")));
+            round -> kill(round, Duty.ACTIVE)));
         for (int machines : new int[] {6, 4, 3}) {
             all.add(new Scenario("power-" + machines, machines + " of six nodes with disks killed at once and restarted in any order within 10 s", KILL_AUCTION_MS, Nodes.WITH_DISKS,
                 round -> powerCut(round, machines)));
@@ -78,7 +79,7 @@ final class Scenarios {
 
     // ---------------------------------------------------------------- processes
 
-    private static void kill(Round round, String role) throws InterruptedException {
+    private static void kill(Round round, Duty role) throws InterruptedException {
         NodeStatus victim = round.holder(role);
         Machine machine = round.cluster().machineOf(victim);
         round.note("killed " + victim.name());
@@ -92,10 +93,10 @@ final class Scenarios {
     }
 
     private static boolean leads(NodeStatus status) {
-        return status.role().equals("active") || status.role().equals("inm");
+        return status.role() == Duty.ACTIVE || status.role() == Duty.INM;
     }
 
-    private static void pause(Round round, String role) throws InterruptedException {
+    private static void pause(Round round, Duty role) throws InterruptedException {
         NodeStatus victim = round.holder(role);
         Machine machine = round.cluster().machineOf(victim);
         round.note("stopped " + victim.name());
@@ -147,7 +148,7 @@ final class Scenarios {
     /** The nodes of the auction notice at its next bids; an idle one when it has to begin a log, in the place of a follower that is killed. */
     private static void diskFull(Round round) throws IOException, InterruptedException {
         LabCluster cluster = round.cluster();
-        String role = List.of("active", "follower", "idle").get(round.number() % 3);
+        Duty role = List.of(Duty.ACTIVE, Duty.FOLLOWER, Duty.IDLE).get(round.number() % 3);
         NodeStatus victim = round.holder(role);
         Machine machine = cluster.machineOf(victim);
         List<Machine> off = new ArrayList<>(List.of(machine));
@@ -157,8 +158,8 @@ final class Scenarios {
         cluster.smallDisk(machine).fill();
         cluster.signal(machine, "CONT");
         Moment full = Moment.now();
-        if (role.equals("idle")) {
-            off.add(cluster.machineOf(round.holder("follower")));
+        if (role == Duty.IDLE) {
+            off.add(cluster.machineOf(round.holder(Duty.FOLLOWER)));
             cluster.kill(off.get(1));
         }
         if (!cluster.node(machine).awaitEnd(DISK_NOTICED_MS)) {
@@ -183,11 +184,11 @@ final class Scenarios {
     }
 
     private static void hints(Round round) throws InterruptedException {
-        NodeStatus victim = round.holder("active");
+        NodeStatus victim = round.holder(Duty.ACTIVE);
         Machine machine = round.cluster().machineOf(victim);
         Moment killed = Moment.now();
         round.cluster().kill(machine);
-        long ms = round.mustTakeOver("active", victim, killed);
+        long ms = round.mustTakeOver(Duty.ACTIVE, victim, killed);
         if (ms > HINTED_MS_MAX) {
             round.complain("the failover took " + ms + " ms: no crash hint came across hosts");
         }
@@ -197,11 +198,11 @@ final class Scenarios {
 
     private static void noHints(Round round) throws InterruptedException {
         round.network().blockCrashHints();
-        NodeStatus victim = round.holder("active");
+        NodeStatus victim = round.holder(Duty.ACTIVE);
         Machine machine = round.cluster().machineOf(victim);
         Moment killed = Moment.now();
         round.cluster().kill(machine);
-        round.mustTakeOver("active", victim, killed);
+        round.mustTakeOver(Duty.ACTIVE, victim, killed);
         round.healed(killed);
         round.network().heal();
         round.replace(machine);
@@ -262,7 +263,7 @@ final class Scenarios {
     }
 
     /** Another one each round. */
-    private static String roleOf(Round round) {
+    private static Duty roleOf(Round round) {
         return LOADED_ROLES.get(round.number() % LOADED_ROLES.size());
     }
 
@@ -276,11 +277,11 @@ final class Scenarios {
         return machines.stream().map(Machine::name).toList();
     }
 
-    private static String displayName(String role) {
+    private static String displayName(Duty role) {
         return switch (role) {
-            case "active" -> "auctioneer";
-            case "inm" -> "manager";
-            default -> role;
+            case ACTIVE -> "auctioneer";
+            case INM -> "manager";
+            default -> role.word();
         };
     }
 }

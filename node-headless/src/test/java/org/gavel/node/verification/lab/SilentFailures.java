@@ -7,7 +7,9 @@ import java.util.function.Predicate;
 import org.gavel.node.verification.lab.LabNetwork.Machine;
 import org.gavel.node.verification.lab.Round.Moment;
 import org.gavel.node.verification.lab.Scenario.Nodes;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
 
@@ -124,7 +126,7 @@ final class SilentFailures {
 
     private static void duringBidding(Round round, Fault fault) throws InterruptedException {
         round.pass(round.random().nextInt(FAULT_DELAY_MAX_MS));
-        NodeStatus victim = round.holder("active");
+        NodeStatus victim = round.holder(Duty.ACTIVE);
         Machine machine = round.cluster().machineOf(victim);
         round.note(fault.describe(machine));
         Moment start = Moment.now();
@@ -147,7 +149,7 @@ final class SilentFailures {
                 round,
                 start,
                 "successor",
-                event -> event.kind().equals("serving") && event.protocol().equals("auction"));
+                event -> event.kind().equals("serving") && event.isFrom(AuctionTraceSource.AUCTION));
     }
 
     /** Notes when a step of the failover first happened, which shows where the time went. */
@@ -165,7 +167,7 @@ final class SilentFailures {
         List<LabClient> clients = round.cluster().clients();
         clients.forEach(LabClient::stop);
         round.pass(IDLE_MS + round.random().nextInt(FAULT_DELAY_MAX_MS));
-        Machine machine = round.cluster().machineOf(round.holder("active"));
+        Machine machine = round.cluster().machineOf(round.holder(Duty.ACTIVE));
         round.note(fault.describe(machine) + ", bid " + delayMs + " ms later");
         fault.begin(round, machine);
         round.pass(delayMs);

@@ -7,11 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.LongStream;
 import org.gavel.node.verification.simulation.UnsteadyCluster.Bidding;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Checks that loss, jitter and short stalls never cost a live node its role. Each seed runs for one simulated minute.
@@ -35,8 +36,8 @@ class NeedlessFailoverTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"active", "inm", "follower", "idle"})
-    void shouldNoticeWhenANodeIsReplaced(String role) {
+    @EnumSource(names = {"ACTIVE", "INM", "FOLLOWER", "IDLE"})
+    void shouldNoticeWhenANodeIsReplaced(Duty role) {
         UnsteadyCluster cluster = new UnsteadyCluster(1, Bidding.NONE, false);
         cluster.nodeWithRole(role).pause(MINUTE_MS);
 

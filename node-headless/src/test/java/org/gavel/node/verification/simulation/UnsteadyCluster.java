@@ -11,12 +11,15 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.gavel.node.server.NodeInspection;
+import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /**
  * A simulated cluster with one auction, in which no node fails but the network is poor and every process stalls. The
@@ -103,9 +106,9 @@ final class UnsteadyCluster {
         acceptedBids = 0;
     }
 
-    SimulatedNode nodeWithRole(String role) {
+    SimulatedNode nodeWithRole(Duty role) {
         return world.nodes().stream()
-                .filter(node -> node.status().role().equals(role))
+                .filter(node -> node.status().role() == role)
                 .findFirst()
                 .orElseThrow();
     }
@@ -156,7 +159,7 @@ final class UnsteadyCluster {
     }
 
     private void remember(TraceEvent event) {
-        if (!event.protocol().equals("auction") && !event.protocol().equals("multicast")) {
+        if (!event.isFrom(AuctionTraceSource.AUCTION) && !event.isFrom(TraceProtocol.MULTICAST)) {
             remember(world.nameOf(event.node()) + " (" + event.groupName("auction") + ") " + event.sentence());
         }
     }

@@ -41,6 +41,11 @@ public enum EntryKind implements Worded {
         return word;
     }
 
+    /** Returns true if the type of a command or an outcome is this kind's word. */
+    public boolean is(String type) {
+        return word.equals(type);
+    }
+
     /** Returns the kind with this word, or {@link #OTHER}. */
     public static EntryKind of(String word) {
         return BID.word.equals(word) ? BID : Worded.findOr(EntryKind.class, word, OTHER);

@@ -86,7 +86,7 @@ public record Outcome(String type, Result result, Uid by, String name, long amou
 
     /** Returns the lines that this entry adds to the price history, oldest first. The last one is winning. */
     public List<PlacedBid> placedBids() {
-        if (!accepted() || !type.equals("bid")) {
+        if (!accepted() || !EntryKind.BID.is(type)) {
             return List.of();
         }
         PlacedBid winning = new PlacedBid(standing.leader().toString(), standing.leaderName(), paddle,
@@ -105,7 +105,7 @@ public record Outcome(String type, Result result, Uid by, String name, long amou
 
     /** True for the one entry after which nothing can happen. */
     public boolean isEnd() {
-        return type.equals("closed") || type.equals("cancelled");
+        return EntryKind.CLOSED.is(type) || EntryKind.CANCELLED.is(type);
     }
 
     /** UTF-8 JSON, without white space. */
@@ -120,7 +120,7 @@ public record Outcome(String type, Result result, Uid by, String name, long amou
 
     private byte[] write(FlatJsonWriter json) {
         json.field("type", type);
-        if (type.equals("config") || type.equals("empty")) {
+        if (EntryKind.CONFIG.is(type) || EntryKind.EMPTY.is(type)) {
             return json.bytes();
         }
         json.field("result", result.word());
@@ -133,7 +133,7 @@ public record Outcome(String type, Result result, Uid by, String name, long amou
         if (!by.isNobody()) {
             json.field("by", by).field("name", name);
         }
-        if (type.equals("bid")) {
+        if (EntryKind.BID.is(type)) {
             json.field("amountCents", amountCents);
         }
         if (isEnd()) {

@@ -1,5 +1,6 @@
 package org.gavel.protocol.client;
 
+import org.gavel.protocol.messages.AuctioneerState;
 import org.gavel.protocol.wire.Worded;
 
 /** The state in which an {@link AuctionInfo} lists an auction. */
@@ -27,6 +28,18 @@ public enum AuctionStatus implements Worded {
     /** Returns the status with this word, or {@link #UNKNOWN}. */
     public static AuctionStatus of(String word) {
         return Worded.findOr(AuctionStatus.class, word, UNKNOWN);
+    }
+
+    /** Returns the status of an auction whose auctioneer reports this state. */
+    public static AuctionStatus reportedAs(AuctioneerState state) {
+        return switch (state) {
+            case PENDING -> PENDING;
+            case RUNNING -> RUNNING;
+            case BREAK -> BREAK;
+            case PAUSED -> PAUSED;
+            case CLOSED -> CLOSED;
+            case OVER, UNKNOWN -> UNKNOWN;
+        };
     }
 
     /** Returns true if an auctioneer orders the auction's commands. */

@@ -18,6 +18,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.ElectionCause;
 import org.gavel.protocol.wire.ElectionRecord.Part;
 import org.gavel.protocol.wire.FailureCause;
@@ -96,11 +97,8 @@ public final class ElectionAccounts {
                 || event.isForgetting()
                 || event.is(TraceKind.START)
                 || event.is(TraceKind.LEFT)
-                || switch (event.protocol()) {
-                    case "election" -> true;
-                    case "heartbeat" -> VERDICTS.contains(event.type());
-                    default -> false;
-                };
+                || event.isFrom(TraceProtocol.ELECTION)
+                || event.isFrom(TraceProtocol.HEARTBEAT) && VERDICTS.contains(event.type());
         if (event.is(TraceKind.COMMITTED) && event.facts() != null) {
             committed.merge(
                     new Leading(event.facts().log(), event.epoch()),

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.ElectionRecord.Discard;
 
 /**
@@ -63,7 +64,7 @@ public record ElectionMessage(
 
     /** Returns whether the event is the sending or the receipt of a message of LCR. */
     public static boolean isEnd(TraceEvent event) {
-        return event.message() != 0 && event.protocol().equals("election");
+        return event.message() != 0 && event.isFrom(TraceProtocol.ELECTION);
     }
 
     /**

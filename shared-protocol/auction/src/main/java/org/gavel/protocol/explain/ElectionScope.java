@@ -9,6 +9,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /** Says which events belong to one election. The components are those of its {@link ElectionAccount}. */
 record ElectionScope(
@@ -24,7 +25,7 @@ record ElectionScope(
 
     /** On a lossy network, the announcement travels on long after the winner has begun to serve. */
     private boolean isInTime(TraceEvent event) {
-        boolean hasOwnEpoch = event.protocol().equals("election") && event.group() == group;
+        boolean hasOwnEpoch = event.isFrom(TraceProtocol.ELECTION) && event.group() == group;
         return event.atMs() + event.clockErrorMs() >= sinceMs
                 && (hasOwnEpoch || event.atMs() <= atMs + ElectionAccounts.SETTLE_MS);
     }

@@ -9,6 +9,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.monitor.NodeStatus;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /**
  * Collects the names of nodes and auctions from status reports. The name of a dead node comes from other nodes' failure
@@ -49,7 +50,7 @@ public final class NodeNameIndex implements ElectionAccount.Names {
 
     /** Learns the name of the node that a suspicion or a failure notice is about. */
     public void learn(TraceEvent event) {
-        if (event.protocol().equals("heartbeat") && !nodes.containsKey(event.subject())) {
+        if (event.isFrom(TraceProtocol.HEARTBEAT) && !nodes.containsKey(event.subject())) {
             learn(event.subject(), event.peerName());
         }
     }

@@ -36,11 +36,11 @@ public sealed interface AuctionMessage extends Message.OfApplication {
 
     /**
      * Answer of the INM, of a caretaker, or of the auction's active. {@code active} null: none known (yet).
-     * {@code auctionState}: null where no auction was asked for, else unknown, electing, running, finished. {@code servers}: a handful of
+     * {@code auctionState}: null where no auction was asked for. {@code servers}: a handful of
      * the living members; with the next request id the next handful.
      */
     record LookupReply(long requestId, ViewId view, NodeRef answerer, @OrNull NodeRef inm, List<NodeRef> servers, @OrNull String auctionId,
-                       @OrNull String auctionState, long group, @OrNull NodeRef active, @OrNull String notice) implements AuctionMessage { }
+                       @OrNull LookupState auctionState, long group, @OrNull NodeRef active, @OrNull String notice) implements AuctionMessage { }
 
     /** INM to the four: this auction is yours. Group number in the frame; {@code ring} in ring order, the log ids of the acceptors drawn by the INM; {@code item} as JSON. */
     record Assign(ViewId view, long inmEpoch, String auctionId, List<NodeRef> ring, List<Acceptor> acceptors, String item, long durationMs,
@@ -54,7 +54,7 @@ public sealed interface AuctionMessage extends Message.OfApplication {
      * {@code voters} lists all acceptors unless they are changing.
      */
     record ActiveReport(String auctionId, long epoch, NodeRef active, List<Uid> members, long priceCents, Uid leader, String leaderName,
-                        long bids, long endsInMs, String state, List<Uid> acceptors, String title, List<Uid> voters) implements AuctionMessage {
+                        long bids, long endsInMs, AuctioneerState state, List<Uid> acceptors, String title, List<Uid> voters) implements AuctionMessage {
     }
 
     /** An active asks the INM for a node in place of the ones that it lost. */

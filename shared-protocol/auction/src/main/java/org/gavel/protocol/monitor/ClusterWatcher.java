@@ -21,6 +21,7 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Compression;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
@@ -330,7 +331,7 @@ public final class ClusterWatcher {
                 host.trace(TraceEvent.of(
                         host.wallClockMs(),
                         self.uid(),
-                        "monitor",
+                        TraceProtocol.MONITOR.word(),
                         TraceKind.UNREADABLE.word(),
                         Links.NODE_GROUP,
                         from.uid(),

@@ -17,6 +17,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /**
  * Keeps a node's recent trace events, so that a watcher that connects later can see how the current leaders were
@@ -199,8 +200,8 @@ public final class EventHistory {
      * untrusted sender could otherwise avoid eviction by creating many small topics.
      */
     private static Topic topic(TraceEvent event) {
-        return event.protocol().equals("heartbeat")
-                ? new Topic("heartbeat", "", event.subject())
+        return event.isFrom(TraceProtocol.HEARTBEAT)
+                ? new Topic(event.protocol(), "", event.subject())
                 : new Topic(event.protocol(), event.kind(), Uid.NOBODY);
     }
 

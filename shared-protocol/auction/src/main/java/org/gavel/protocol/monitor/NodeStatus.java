@@ -1,24 +1,26 @@
 package org.gavel.protocol.monitor;
 
+import com.google.gson.annotations.JsonAdapter;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gavel.protocol.client.status.Duty;
+import org.gavel.protocol.election.ElectionState;
 import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.replication.GroupReport;
+import org.gavel.protocol.replication.GroupStatus;
 import org.gavel.protocol.replication.Replicas;
+import org.gavel.protocol.wire.FallbackJson;
 import org.gavel.protocol.wire.InjectedFault;
-import org.gavel.protocol.wire.Worded;
 
 /**
  * What a node says of itself to whoever watches: at each heartbeat, and at once on change. JSON on the wire; a field may be added, none is
  * renamed.
  *
  * @param uid             16 hex digits
- * @param phase           searching, founding, joining, member; bound: it keeps a copy of an auction, searches for that auction's ring, and joins no other
- * @param role            idle, inm, active, follower
+ * @param role            one that this version does not know counts as idle
  * @param auctionId       the auction it serves, or empty; of several, one that it leads or else the oldest
  * @param view            installed view, as text
  * @param epoch           the ring's epoch as far as known
@@ -27,7 +29,7 @@ import org.gavel.protocol.wire.Worded;
  * @param successor       uid of the next living node of the ring
  * @param predecessor     uid of the previous one
  * @param suspicions      uids that it suspects
- * @param election        state of the ring's election in words
+ * @param election        state of the ring's election, or null while it is in no ring
  * @param ringLog         the ring's log
  * @param auction         the log of the auction that it serves, or null
  * @param lastHeardMs     age of the last message, for each peer it monitors
@@ -36,19 +38,19 @@ import org.gavel.protocol.wire.Worded;
  * @param sentAtMs        the node's wall-clock time
  * @param details         more, protocol by protocol; null from a node of a version that did not say it
  */
-public record NodeStatus(String uid, String name, String address, long incarnation, String phase, String role, String auctionId, String view, long epoch,
-                         String inm, boolean caretaker, String successor, String predecessor, List<String> suspicions, String election,
+public record NodeStatus(String uid, String name, String address, long incarnation, NodePhase phase, @JsonAdapter(FallbackJson.class) Duty role, String auctionId, String view, long epoch,
+                         String inm, boolean caretaker, String successor, String predecessor, List<String> suspicions,
+                         @JsonAdapter(value = ElectionStateJson.class, nullSafe = false) ElectionState election,
                          LogStatus ringLog, LogStatus auction, List<Heard> lastHeardMs, long datagramsSent, long datagramsResent, long sentAtMs, Details details) {
     /**
      * A replicated log as one member sees it.
      *
-     * @param role   leader, candidate, follower
      * @param tail   its last 8 entries, oldest first: "epoch.index+" if committed, "epoch.index-" if held only
      * @param notice what keeps it from committing, or empty
      * @param entries what each entry of the tail is, in the same order; null from a node of an earlier version
      * @param earlier the last notable entries before the tail, oldest first, and the entries that begin the last epochs; null if the tail suffices
      */
-    public record LogStatus(String role, long epoch, long lastIndex, long commitIndex, List<String> tail, String notice, List<EntrySummary> entries, List<LogLine> earlier) {
+    public record LogStatus(@JsonAdapter(FallbackJson.class) GroupStatus.Role role, long epoch, long lastIndex, long commitIndex, List<String> tail, String notice, List<EntrySummary> entries, List<LogLine> earlier) {
     }
 
     /** One monitored peer. */
@@ -76,7 +78,7 @@ public record NodeStatus(String uid, String name, String address, long incarnati
     }
 
     /** A further auction of a node, with the fields that a status and its details have for the first. */
-    public record OtherAuction(String auctionId, String role, LogStatus auction, LogReport auctionLog, ElectionReport election, int participants) { }
+    public record OtherAuction(String auctionId, @JsonAdapter(FallbackJson.class) Duty role, LogStatus auction, LogReport auctionLog, ElectionReport election, int participants) { }
 
     /** Returns this status, followed by one for each further auction, as if the node served only that. */
     public List<NodeStatus> perAuction() {
@@ -102,14 +104,14 @@ public record NodeStatus(String uid, String name, String address, long incarnati
             election, ringLog, auction, lastHeardMs, datagramsSent, datagramsResent, sentAtMs, own);
     }
 
-    /** Returns the {@link #role} as a constant. One that this version does not know counts as idle. */
-    public Duty duty() {
-        return Worded.findOr(Duty.class, role, Duty.IDLE);
-    }
-
     /** Returns true if the node is a member of a ring. */
     public boolean isMember() {
-        return "member".equals(phase);
+        return phase == NodePhase.MEMBER;
+    }
+
+    /** Returns true if the node takes part in an election of the ring. */
+    public boolean isElecting() {
+        return election != null && election != ElectionState.IDLE;
     }
 
     /** Returns this incarnation of the node. */

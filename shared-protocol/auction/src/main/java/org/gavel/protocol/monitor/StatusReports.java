@@ -9,6 +9,7 @@ import org.gavel.protocol.monitor.NodeStatus.LogReport;
 import org.gavel.protocol.monitor.NodeStatus.LogStatus;
 import org.gavel.protocol.replication.GroupReport;
 import org.gavel.protocol.replication.GroupReport.State;
+import org.gavel.protocol.replication.GroupStatus;
 import org.gavel.protocol.replication.Replicas;
 
 /**
@@ -17,7 +18,8 @@ import org.gavel.protocol.replication.Replicas;
  */
 public final class StatusReports {
     /** A recording may lack a member's log. */
-    private static final LogStatus NO_LOG = new LogStatus("follower", 0, 0, 0, List.of(), "", null, null);
+    private static final LogStatus NO_LOG =
+            new LogStatus(GroupStatus.Role.FOLLOWER, 0, 0, 0, List.of(), "", null, null);
 
     private StatusReports() {}
 
@@ -30,7 +32,7 @@ public final class StatusReports {
                         Objects.requireNonNullElse(status.ringLog(), NO_LOG),
                         details,
                         status.inm(),
-                        status.duty() == Duty.INM));
+                        status.role() == Duty.INM));
     }
 
     /** Returns nothing while the node serves no auction. */
@@ -41,7 +43,7 @@ public final class StatusReports {
                         log,
                         details,
                         details == null ? "" : details.leader(),
-                        status.duty() == Duty.ACTIVE || "serving".equals(log.role())));
+                        status.role() == Duty.ACTIVE || log.role() == GroupStatus.Role.SERVING));
     }
 
     private static GroupReport read(LogStatus log, LogReport details, String leader, boolean leads) {
@@ -62,8 +64,8 @@ public final class StatusReports {
             return State.SERVING;
         }
         return switch (log.role()) {
-            case "candidate" -> State.CANDIDATE;
-            case "leader" -> State.RECOVERING;
+            case CANDIDATE -> State.CANDIDATE;
+            case LEADER -> State.RECOVERING;
             default -> follows ? State.FOLLOWING : State.LEADERLESS;
         };
     }

@@ -10,6 +10,7 @@ import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.LookupState;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -186,7 +187,7 @@ class AuctionClientTest {
         first.host.crash();
         house.node("birch").manages();
         house.active = null;
-        house.auctionState = "unknown";
+        house.auctionState = LookupState.UNKNOWN;
         network.run(20_000);
         assertThat(bid).as("it may be another half of the cluster that answers").isNotDone();
 
@@ -205,7 +206,7 @@ class AuctionClientTest {
         house.append("{\"type\":\"closed\",\"result\":\"accepted\",\"winner\":\"00000000000000aa\",\"sold\":true,\"priceCents\":9900}");
         first.leads = false;
         house.active = null;
-        house.auctionState = "finished";
+        house.auctionState = LookupState.FINISHED;
         assertThat(mika.get(mika.join()).over()).isTrue();
         assertThat(mika.types()).containsExactly("closed");
         BidResult late = mika.get(mika.bid(20_000));
@@ -287,7 +288,7 @@ class AuctionClientTest {
         house.append("{\"type\":\"closed\",\"result\":\"accepted\",\"leader\":\"00000000000000aa\",\"priceCents\":9000}");
         first.host.crash();
         house.active = null;
-        house.auctionState = "finished";
+        house.auctionState = LookupState.FINISHED;
         house.node("birch").manages();
         assertThat(mika.failure(unanswered)).isInstanceOf(NoAnswerException.class);
     }

@@ -20,6 +20,7 @@ import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.LookupState;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 
@@ -41,7 +42,7 @@ final class FakeHouse {
     /** Whom the manager names. */
     Node active;
     /** State of the auction as the manager tells it. */
-    String auctionState = "running";
+    LookupState auctionState = LookupState.RUNNING;
     /** The first index that is still kept as an entry. */
     long firstKept = 1;
     /** The snapshot that a client gets if it cannot resume from its last entry. */
@@ -182,7 +183,7 @@ final class FakeHouse {
         AuctionMessage.LookupReply lookupReply(long requestId, String auctionId, Node named, NodeRef inm) {
             boolean known = AUCTION.equals(auctionId);
             return new AuctionMessage.LookupReply(requestId, new ViewId(group - 3, 1, 1), ref, inm, List.of(ref), auctionId,
-                    auctionId == null ? null : known ? auctionState : "unknown", known ? group : 0,
+                    auctionId == null ? null : known ? auctionState : LookupState.UNKNOWN, known ? group : 0,
                     known && named != null ? named.ref : null, null);
         }
 
@@ -198,7 +199,7 @@ final class FakeHouse {
                 return;
             }
             if (!leads) {
-                boolean finished = auctionState.equals("finished");
+                boolean finished = auctionState == LookupState.FINISHED;
                 links.send(client, group, new AuctionMessage.Detached(AUCTION, finished ? "finished" : "not-active", finished ? outcomes.get(outcomes.size() - 1) : ""));
                 return;
             }

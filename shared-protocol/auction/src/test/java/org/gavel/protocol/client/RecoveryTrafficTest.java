@@ -21,6 +21,7 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.LookupState;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -118,7 +119,7 @@ class RecoveryTrafficTest implements LinkListener {
                             node,
                             List.of(),
                             sale,
-                            auctioneer == null ? "electing" : "running",
+                            auctioneer == null ? LookupState.ELECTING : LookupState.RUNNING,
                             sale == null ? 0 : Long.parseLong(sale.split("-")[1]),
                             auctioneer,
                             null));

@@ -7,6 +7,7 @@ import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.LookupState;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -105,6 +106,6 @@ class TwoHousesTest {
     /** As a late answer does. */
     private void sayThatItLeads(FakeHouse.Node node) {
         node.host.execute(() -> node.links.sendUnreliable(mika.host.address(), PeerId.UNKNOWN, 0,
-                new AuctionMessage.LookupReply(0, ViewId.NONE, node.ref, null, List.of(), FakeHouse.AUCTION, "running", 4_711, node.ref, null)));
+                new AuctionMessage.LookupReply(0, ViewId.NONE, node.ref, null, List.of(), FakeHouse.AUCTION, LookupState.RUNNING, 4_711, node.ref, null)));
     }
 }

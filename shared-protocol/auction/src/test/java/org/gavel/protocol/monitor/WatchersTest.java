@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.gavel.protocol.client.status.Duty;
+import org.gavel.protocol.election.ElectionState;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ProcessIdentity;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.LinkLayer;
+import org.gavel.protocol.replication.GroupStatus;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceJson;
 import org.gavel.protocol.wire.Compression;
@@ -113,8 +116,8 @@ class WatchersTest {
     }
 
     static NodeStatus status() {
-        return new NodeStatus("0000000000000001", "amber", "10.0.0.1:4000", 5, "member", "idle", "", "1.2", 1, "0000000000000002", false, "", "", List.of(),
-            "IDLE", new NodeStatus.LogStatus("follower", 1, 9, 8, List.of("1.8+", "1.9-"), "", null, null), null, List.of(new NodeStatus.Heard("0000000000000002", 30)), 4, 0, 1, null);
+        return new NodeStatus("0000000000000001", "amber", "10.0.0.1:4000", 5, NodePhase.MEMBER, Duty.IDLE, "", "1.2", 1, "0000000000000002", false, "", "", List.of(),
+            ElectionState.IDLE, new NodeStatus.LogStatus(GroupStatus.Role.FOLLOWER, 1, 9, 8, List.of("1.8+", "1.9-"), "", null, null), null, List.of(new NodeStatus.Heard("0000000000000002", 30)), 4, 0, 1, null);
     }
 
     private static NodeRef ref(SimulatedHost host, long uid) {

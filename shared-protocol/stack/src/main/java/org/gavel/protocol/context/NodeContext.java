@@ -12,6 +12,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.StepTrace;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceSource;
 import org.gavel.protocol.wire.Worded;
 
 /**
@@ -25,9 +26,9 @@ public record NodeContext(RingSettings settings, NodeRef self, Host host, Links 
     public static NodeContext of(RingSettings settings, NodeRef self, Host host, Links links, FailureDetector detector, RingControl control) {
         return new NodeContext(settings, self, host, links, detector, new StoredDoubt(host.store()), new NodeRestarts(host, control), new HashSet<>());
     }
-    public void trace(String protocol, Worded kind, long group, Uid subject, String sentence) {
+    public void trace(TraceSource protocol, Worded kind, long group, Uid subject, String sentence) {
         if (host.tracing()) {
-            host.trace(TraceEvent.of(host.wallClockMs(), self.uid(), protocol, kind.word(), group, subject, sentence));
+            host.trace(TraceEvent.of(host.wallClockMs(), self.uid(), protocol.word(), kind.word(), group, subject, sentence));
         }
     }
 

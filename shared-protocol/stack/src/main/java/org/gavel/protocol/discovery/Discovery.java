@@ -13,6 +13,7 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.StepTrace;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -145,7 +146,7 @@ public final class Discovery {
                 && !listener.isFellowMember(hello.node())
                 && answered.add(new Search(hello.node().peer(), hello.view()))) {
             host.trace(StepTrace.of(
-                            "discovery",
+                            TraceProtocol.DISCOVERY,
                             TraceKind.HELLO_ANSWERED,
                             Links.RING_GROUP,
                             hello.node(),

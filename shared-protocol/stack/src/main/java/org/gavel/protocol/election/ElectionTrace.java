@@ -6,6 +6,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.ElectionRecord;
 import org.gavel.protocol.wire.ElectionRecord.Discard;
 import org.gavel.protocol.wire.ElectionRecord.Part;
@@ -179,7 +180,16 @@ final class ElectionTrace implements ElectionObserver {
 
     private TraceEvent event(TraceKind kind, Uid subject, String sentence, Uid peer, long number) {
         return TraceEvent.ofMessage(
-                        host.wallClockMs(), self, "election", kind.word(), group, subject, sentence, peer, number, "")
+                        host.wallClockMs(),
+                        self,
+                        TraceProtocol.ELECTION.word(),
+                        kind.word(),
+                        group,
+                        subject,
+                        sentence,
+                        peer,
+                        number,
+                        "")
                 .with(ring.view().foundation(), epoch.getAsLong(), 0, null);
     }
 }

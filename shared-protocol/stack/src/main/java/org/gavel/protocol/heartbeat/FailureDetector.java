@@ -18,6 +18,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Finding;
 import org.gavel.protocol.wire.Message;
@@ -573,7 +574,7 @@ public final class FailureDetector {
             host.trace(TraceEvent.ofMessage(
                             host.wallClockMs(),
                             self.uid(),
-                            "heartbeat",
+                            TraceProtocol.HEARTBEAT.word(),
                             kind.word(),
                             Links.NODE_GROUP,
                             peer.node.uid(),

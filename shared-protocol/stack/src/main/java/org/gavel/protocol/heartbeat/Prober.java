@@ -8,6 +8,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Message;
 
 /** Sends the probes of one round (protocol.md section 5, rule 2). */
@@ -76,7 +77,13 @@ final class Prober {
                 && peer.suspicion.probesTraced++ < FailureDetector.TRACED_PROBES_MAX) {
             String sentence = (helper == null ? "probes " : "asks " + helper + " to probe ") + peer.node;
             host.trace(TraceEvent.of(
-                    host.wallClockMs(), self, "probe", kind.word(), Links.NODE_GROUP, peer.node.uid(), sentence));
+                    host.wallClockMs(),
+                    self,
+                    TraceProtocol.PROBE.word(),
+                    kind.word(),
+                    Links.NODE_GROUP,
+                    peer.node.uid(),
+                    sentence));
         }
     }
 }

@@ -11,6 +11,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -134,7 +135,7 @@ public final class TwinCheck {
         checks.remove(check.older.uid());
         timers.cancel(check.older.uid());
         if (host.tracing()) {
-            host.trace(TraceEvent.of(host.wallClockMs(), self.uid(), "heartbeat", (lives ? TraceKind.TWIN : TraceKind.RESTARTED).word(), Links.NODE_GROUP,
+            host.trace(TraceEvent.of(host.wallClockMs(), self.uid(), TraceProtocol.HEARTBEAT.word(), (lives ? TraceKind.TWIN : TraceKind.RESTARTED).word(), Links.NODE_GROUP,
                     check.older.uid(), "incarnation " + check.older.incarnation() + " of " + check.older + ": " + why));
         }
         if (lives) {

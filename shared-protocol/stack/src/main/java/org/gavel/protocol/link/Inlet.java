@@ -8,6 +8,7 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.DatagramHeader;
 import org.gavel.protocol.wire.Envelope;
@@ -425,7 +426,7 @@ final class Inlet {
 
     private void traceDrop(Address from, String reason) {
         if (host.tracing()) {
-            host.trace(TraceEvent.of(host.wallClockMs(), self.uid(), "link", TraceKind.DROPPED.word(), Links.NODE_GROUP, PeerId.UNKNOWN.uid(),
+            host.trace(TraceEvent.of(host.wallClockMs(), self.uid(), TraceProtocol.LINK.word(), TraceKind.DROPPED.word(), Links.NODE_GROUP, PeerId.UNKNOWN.uid(),
                     "dropped from " + from + ": " + reason));
         }
     }

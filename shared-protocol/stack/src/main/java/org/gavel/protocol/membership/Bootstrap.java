@@ -17,6 +17,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Message;
 
 /** Elects the node that creates a ring where there is none: the highest node ID among the searching nodes in reach. */
@@ -75,7 +76,7 @@ final class Bootstrap {
         @Override
         public void onElected(long epoch, Uid leader) {
             context.trace(
-                    "discovery",
+                    TraceProtocol.DISCOVERY,
                     TraceKind.FOUNDER,
                     Links.NODE_GROUP,
                     leader,
@@ -85,7 +86,7 @@ final class Bootstrap {
         @Override
         public void onNoResult(long epoch) {
             context.trace(
-                    "discovery",
+                    TraceProtocol.DISCOVERY,
                     TraceKind.NO_FOUNDER,
                     Links.NODE_GROUP,
                     Uid.NOBODY,

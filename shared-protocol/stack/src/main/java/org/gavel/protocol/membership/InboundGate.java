@@ -8,6 +8,7 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.ClusterListing;
 
 /**
@@ -54,7 +55,7 @@ final class InboundGate implements DatagramReceiver {
             diskHangs = hangs;
             links.ignoreRelays(hangs);
             context.trace(
-                    "heartbeat",
+                    TraceProtocol.HEARTBEAT,
                     hangs ? TraceKind.DISK_HANGS : TraceKind.DISK_RECOVERED,
                     Links.NODE_GROUP,
                     context.self().uid(),

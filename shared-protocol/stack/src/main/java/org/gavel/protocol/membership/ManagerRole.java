@@ -19,6 +19,7 @@ import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.trace.StepTrace;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
@@ -237,7 +238,7 @@ public final class ManagerRole {
     private void addLearner(Message.JoinRequest join) {
         NodeRef node = join.node();
         context.trace(
-                "ring",
+                TraceProtocol.RING,
                 TraceKind.LEARNER,
                 Links.RING_GROUP,
                 node.uid(),
@@ -250,8 +251,8 @@ public final class ManagerRole {
     void onCaughtUp(NodeRef node) {
         Acceptor learner = learners.remove(node.uid());
         if (serving && learner != null) {
-            context.trace(() ->
-                    StepTrace.of("ring", TraceKind.CAUGHT_UP, Links.RING_GROUP, node, node + " has the ring's log"));
+            context.trace(() -> StepTrace.of(
+                    TraceProtocol.RING, TraceKind.CAUGHT_UP, Links.RING_GROUP, node, node + " has the ring's log"));
             ready.put(node.uid(), learner);
             reviewViewSoon();
         }
@@ -387,7 +388,8 @@ public final class ManagerRole {
         for (Acceptor joiner : ready.values()) {
             NodeRef node = joiner.node();
             if (view.contains(node.uid()) && !context.isSelf(node)) {
-                context.trace(() -> StepTrace.of("ring", TraceKind.ADMITTED, Links.RING_GROUP, node, "admits " + node)
+                context.trace(() -> StepTrace.of(
+                                TraceProtocol.RING, TraceKind.ADMITTED, Links.RING_GROUP, node, "admits " + node)
                         .in(view.id()));
             }
         }

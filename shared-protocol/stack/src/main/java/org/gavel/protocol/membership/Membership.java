@@ -2,7 +2,6 @@ package org.gavel.protocol.membership;
 
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 import org.gavel.protocol.context.NodeContext;
@@ -20,6 +19,7 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Message;
 
 /**
@@ -137,12 +137,8 @@ public final class Membership {
         return phase;
     }
 
-    /** Returns the phase for a status. A searching node with users' data is "bound", and may stay so for ever. */
-    public String phaseWord() {
-        return isWaitingForOwnRing() ? "bound" : phase.name().toLowerCase(Locale.ROOT);
-    }
-
-    private boolean isWaitingForOwnRing() {
+    /** Returns true while the node searches for the one ring that it is bound to. */
+    public boolean isWaitingForOwnRing() {
         return phase == Phase.SEARCHING && listener.boundTo() != 0;
     }
 
@@ -254,7 +250,12 @@ public final class Membership {
     /** Ends the search or the join, because the installed view includes this node. */
     public void becomeMember(ViewId view) {
         if (phase != Phase.MEMBER) {
-            context.trace("discovery", TraceKind.JOINED, Links.RING_GROUP, Uid.NOBODY, "is a member of view " + view);
+            context.trace(
+                    TraceProtocol.DISCOVERY,
+                    TraceKind.JOINED,
+                    Links.RING_GROUP,
+                    Uid.NOBODY,
+                    "is a member of view " + view);
         }
         phase = Phase.MEMBER;
         isReplaced = false;
@@ -264,7 +265,7 @@ public final class Membership {
     }
 
     private void trace(TraceKind kind, String sentence) {
-        context.trace("discovery", kind, Links.NODE_GROUP, Uid.NOBODY, sentence);
+        context.trace(TraceProtocol.DISCOVERY, kind, Links.NODE_GROUP, Uid.NOBODY, sentence);
     }
 
     // ---------------------------------------------------------------- joining
@@ -446,7 +447,7 @@ public final class Membership {
             case JOIN -> askToJoin();
             case JOIN_PATIENCE ->
                 context.trace(
-                        "discovery",
+                        TraceProtocol.DISCOVERY,
                         TraceKind.UNANSWERED,
                         Links.RING_GROUP,
                         manager == null ? Uid.NOBODY : manager.uid(),

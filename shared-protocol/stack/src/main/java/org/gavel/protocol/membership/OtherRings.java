@@ -4,6 +4,7 @@ import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Message;
 
 /** Announces the ring to nodes outside it, and reacts to other rings of the same cluster (protocol.md section 4). */
@@ -72,7 +73,7 @@ public final class OtherRings {
                         + "; the two rings cannot merge";
                 splitSeenMs = context.host().nowMs();
                 context.trace(
-                        "discovery",
+                        TraceProtocol.DISCOVERY,
                         TraceKind.SPLIT,
                         Links.RING_GROUP,
                         other.inm().uid(),

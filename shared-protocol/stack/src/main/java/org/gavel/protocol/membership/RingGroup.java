@@ -21,6 +21,7 @@ import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.LogEntry;
@@ -392,7 +393,7 @@ public final class RingGroup<S extends RingMachine> {
             pausedSentence = reason;
             election.onTakeOverFailed();
             context.trace(
-                    "replication",
+                    TraceProtocol.REPLICATION,
                     TraceKind.TAKE_OVER_FAILED,
                     Links.RING_GROUP,
                     Uid.NOBODY,
@@ -441,7 +442,7 @@ public final class RingGroup<S extends RingMachine> {
 
         @Override
         public void onCorruption(String sentence) {
-            context.trace("replication", TraceKind.CORRUPTION, Links.RING_GROUP, Uid.NOBODY, sentence);
+            context.trace(TraceProtocol.REPLICATION, TraceKind.CORRUPTION, Links.RING_GROUP, Uid.NOBODY, sentence);
         }
     }
 }

@@ -22,6 +22,7 @@ import org.gavel.protocol.link.LinkSettings;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.replication.InvariantViolation;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 
@@ -85,7 +86,7 @@ public final class RingNode<S extends RingMachine> {
     public void start() {
         NodeRef self = context.self();
         context.trace(
-                "discovery",
+                TraceProtocol.DISCOVERY,
                 TraceKind.START,
                 Links.NODE_GROUP,
                 self.uid(),

@@ -15,6 +15,7 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.replication.Configuration;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
@@ -240,7 +241,7 @@ public final class RingParticipant<S extends RingMachine> {
 
     private void forgetHere(NodeRef member) {
         context.trace(
-                "ring",
+                TraceProtocol.RING,
                 TraceKind.FORGOTTEN,
                 Links.RING_GROUP,
                 member.uid(),

@@ -14,6 +14,7 @@ import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.text.Plurals;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 
@@ -163,7 +164,7 @@ final class RingSession<S extends RingMachine> implements RingGroup.Listener {
             host.trace(TraceEvent.of(
                             host.wallClockMs(),
                             context.self().uid(),
-                            "ring",
+                            TraceProtocol.RING.word(),
                             TraceKind.VIEW.word(),
                             Links.RING_GROUP,
                             view.inm(),

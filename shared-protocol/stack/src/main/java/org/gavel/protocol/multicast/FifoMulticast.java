@@ -15,6 +15,7 @@ import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Envelope;
 import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
@@ -388,7 +389,13 @@ public final class FifoMulticast {
     private void trace(TraceKind kind, PeerId subject, String sentence) {
         if (host.tracing()) {
             host.trace(TraceEvent.of(
-                    host.wallClockMs(), self.uid(), "multicast", kind.word(), group, subject.uid(), sentence));
+                    host.wallClockMs(),
+                    self.uid(),
+                    TraceProtocol.MULTICAST.word(),
+                    kind.word(),
+                    group,
+                    subject.uid(),
+                    sentence));
         }
     }
 }

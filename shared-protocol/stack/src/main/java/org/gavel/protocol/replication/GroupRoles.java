@@ -11,6 +11,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Acceptor;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
@@ -502,9 +503,15 @@ final class GroupRoles implements Acceptance.Roles, Failover.Outcome {
     private void trace(TraceKind kind, Uid subject, String sentence, long epoch, List<Uid> promisers) {
         if (host.tracing()) {
             long index = promisers == null ? replica.committedIndex() : replica.lastIndex();
-            host.trace(
-                    TraceEvent.of(host.wallClockMs(), self.uid(), "replication", kind.word(), group, subject, sentence)
-                            .with(links.logNumber(), epoch, index, promisers));
+            host.trace(TraceEvent.of(
+                            host.wallClockMs(),
+                            self.uid(),
+                            TraceProtocol.REPLICATION.word(),
+                            kind.word(),
+                            group,
+                            subject,
+                            sentence)
+                    .with(links.logNumber(), epoch, index, promisers));
         }
     }
 }

@@ -5,6 +5,7 @@ import java.util.stream.LongStream;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
+import org.gavel.protocol.wire.WordedWithFallback;
 
 /**
  * Describes one node's replica for watchers (protocol.md section 11).
@@ -29,7 +30,7 @@ public record GroupStatus(
     private static final int LAST_ENTRIES = 8;
 
     /** A node's role in its group. */
-    public enum Role {
+    public enum Role implements WordedWithFallback {
         /** It stores what a leader sends, or waits for one. */
         FOLLOWER,
         /** It has been nominated, and runs a failover. */
@@ -39,7 +40,12 @@ public record GroupStatus(
         /** It leads, and takes commands. */
         SERVING,
         /** It has left the group. */
-        CLOSED
+        CLOSED;
+
+        @Override
+        public Role fallback() {
+            return FOLLOWER;
+        }
     }
 
     /**

@@ -9,6 +9,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 
@@ -177,7 +178,7 @@ final class MessageTrace {
     /** A follower applies an entry that its leader told it is committed. */
     void committed(LogEntry entry, long logNumber) {
         if (host.tracingMessages() && Sampling.tells(log, entry.index())) {
-            host.trace(TraceEvent.ofMessage(host.wallClockMs(), self, "replication", TraceKind.COMMITTED.word(), group, commitFrom, "learns that entry " + entry.index() + " is committed", commitFrom,
+            host.trace(TraceEvent.ofMessage(host.wallClockMs(), self, TraceProtocol.REPLICATION.word(), TraceKind.COMMITTED.word(), group, commitFrom, "learns that entry " + entry.index() + " is committed", commitFrom,
                 commitNumber, "").with(logNumber, epoch, entry.index(), null));
         }
     }
@@ -228,6 +229,6 @@ final class MessageTrace {
     }
 
     private TraceEvent event(TraceKind kind, String sentence, Uid peer, long number) {
-        return TraceEvent.ofMessage(host.wallClockMs(), self, "replication", kind.word(), group, peer, sentence, peer, number, "");
+        return TraceEvent.ofMessage(host.wallClockMs(), self, TraceProtocol.REPLICATION.word(), kind.word(), group, peer, sentence, peer, number, "");
     }
 }

@@ -8,6 +8,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceJson;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Compression;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.MalformedException;
@@ -147,7 +148,14 @@ final class Successions {
     }
 
     private void report(TraceKind kind, Uid leader, String sentence, long epoch, long index) {
-        TraceEvent event = TraceEvent.of(host.wallClockMs(), self, "replication", kind.word(), group, leader, sentence)
+        TraceEvent event = TraceEvent.of(
+                        host.wallClockMs(),
+                        self,
+                        TraceProtocol.REPLICATION.word(),
+                        kind.word(),
+                        group,
+                        leader,
+                        sentence)
                 .with(links.logNumber(), epoch, index, null);
         Kept kept = pending.remove(epoch);
         host.trace(kept == null ? event : withRecord(event, kept));

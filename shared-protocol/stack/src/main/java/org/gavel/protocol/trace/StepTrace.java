@@ -14,8 +14,14 @@ import org.gavel.protocol.wire.Worded;
  * @param facts see {@link TraceEvent.Facts}; may be null
  */
 public record StepTrace(
-        String protocol, Worded kind, long group, NodeRef peer, String sentence, long entry, TraceEvent.Facts facts) {
-    public static StepTrace of(String protocol, Worded kind, long group, NodeRef peer, String sentence) {
+        TraceSource protocol,
+        Worded kind,
+        long group,
+        NodeRef peer,
+        String sentence,
+        long entry,
+        TraceEvent.Facts facts) {
+    public static StepTrace of(TraceSource protocol, Worded kind, long group, NodeRef peer, String sentence) {
         return new StepTrace(protocol, kind, group, peer, sentence, 0, null);
     }
 
@@ -54,7 +60,7 @@ public record StepTrace(
         TraceEvent event = TraceEvent.ofMessage(
                         wallClockMs,
                         node,
-                        protocol,
+                        protocol.word(),
                         kind.word(),
                         group,
                         peer.uid(),

@@ -18,7 +18,7 @@ import org.gavel.protocol.wire.Worded;
  *
  * @param atMs     the node's wall-clock time
  * @param node     where
- * @param protocol the folder's name: discovery, link, heartbeat, ring, election, multicast, replication, or the application's own
+ * @param protocol the word of a {@link TraceSource}, or any word that another version has used
  * @param kind     the word of a {@link TraceKind}, or any word that another version has used
  * @param group    the group it concerns; 0 for the node itself, 1 for the ring, any other number for another group
  * @param subject  the other party it concerns, or {@link Uid#NOBODY}
@@ -84,6 +84,10 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
     /** Returns the {@link #kind} as a constant. */
     public TraceKind type() {
         return TraceKind.of(kind);
+    }
+
+    public boolean isFrom(TraceSource source) {
+        return source.word().equals(protocol);
     }
 
     public boolean is(Worded other) {
@@ -166,17 +170,17 @@ public record TraceEvent(long atMs, Uid node, String protocol, String kind, long
      * @param atMs when the newest of it happened
      */
     public static TraceEvent forgotten(long atMs, Uid node, long group) {
-        return TraceEvent.of(atMs, node, "monitor", TraceKind.FORGOTTEN.word(), group, Uid.NOBODY, "has discarded some of its earlier events");
+        return TraceEvent.of(atMs, node, TraceProtocol.MONITOR.word(), TraceKind.FORGOTTEN.word(), group, Uid.NOBODY, "has discarded some of its earlier events");
     }
 
     /** See {@link #forgotten(long, Uid, long)}. */
     public boolean isForgetting() {
-        return protocol.equals("monitor") && is(TraceKind.FORGOTTEN);
+        return isFrom(TraceProtocol.MONITOR) && is(TraceKind.FORGOTTEN);
     }
 
     /** It tells how a group came to its leader: an election, or a step of the take-over that follows one. */
     public boolean isOfLeadership() {
-        return facts != null && (protocol.equals("election") || protocol.equals("replication") && TAKE_OVER.contains(type()));
+        return facts != null && (isFrom(TraceProtocol.ELECTION) || isFrom(TraceProtocol.REPLICATION) && TAKE_OVER.contains(type()));
     }
 
     /** 0 where it names none. */

@@ -16,6 +16,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.testing.VirtualNetwork;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.Message;
 import org.junit.jupiter.api.Test;
 
@@ -253,7 +254,7 @@ class LcrElectionTest {
         ElectionCluster cluster = ElectionCluster.of(0x83d9L << 48, 0x55e2L << 48, 0x9f00L << 48);
         cluster.startAll(1);
         cluster.network.runFor(500);
-        assertThat(cluster.network.traces).allMatch(event -> event.group() == 5 && event.protocol().equals("election"));
+        assertThat(cluster.network.traces).allMatch(event -> event.group() == 5 && event.isFrom(TraceProtocol.ELECTION));
         assertThat(cluster.network.traces).extracting(event -> event.kind() + ": " + event.sentence())
                 .contains("token-swallowed: discarded the token of 83d9, lower than 9f00", "nominated: own token returned: nominated for epoch 1",
                         "token-passed: forwarded the token of 9f00, hop 1", "elected: 9f00 was elected for epoch 1");

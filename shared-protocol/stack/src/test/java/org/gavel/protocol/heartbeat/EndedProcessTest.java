@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageType;
@@ -59,7 +60,7 @@ class EndedProcessTest {
         assertThat(pair.member(1).told).containsExactly("suspected 2", "dead 2");
         assertThat(pair.network.traces).noneMatch(event -> event.sentence().contains("confirmed dead"));
         assertThat(pair.network.traces.stream()
-                        .filter(event -> event.protocol().equals("heartbeat"))
+                        .filter(event -> event.isFrom(TraceProtocol.HEARTBEAT))
                         .toList()
                         .get(1)
                         .isProofOfEnd())

@@ -8,6 +8,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.testing.VirtualNetwork;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.protocol.wire.FailureCause;
 import org.gavel.protocol.wire.Message;
 import org.gavel.protocol.wire.MessageType;
@@ -304,9 +305,9 @@ class FailureDetectorTest {
         pair.network.runFor(60);
         pair.hint(2, FailureCause.UNACKNOWLEDGED);
         pair.network.runFor(600);
-        assertThat(pair.network.traces).filteredOn(event -> event.protocol().equals("heartbeat")).extracting(event -> event.kind())
+        assertThat(pair.network.traces).filteredOn(event -> event.isFrom(TraceProtocol.HEARTBEAT)).extracting(event -> event.kind())
             .containsExactly("suspected", "cleared", "suspected", "dead");
-        assertThat(pair.network.traces).as("probes since a suspicion was reported").filteredOn(event -> event.protocol().equals("probe"))
+        assertThat(pair.network.traces).as("probes since a suspicion was reported").filteredOn(event -> event.isFrom(TraceProtocol.PROBE))
             .hasSizeBetween(1, 2 * FailureDetector.TRACED_PROBES_MAX);
         assertThat(pair.network.traces.get(0).sentence()).endsWith("its port is unreachable");
     }

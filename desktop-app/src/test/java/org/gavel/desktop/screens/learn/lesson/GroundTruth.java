@@ -16,6 +16,7 @@ import org.gavel.protocol.link.Links;
 import org.gavel.protocol.replication.GroupStatus;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /** Observes a lesson's cluster directly, without using the lesson's own measurements. */
 final class GroundTruth implements OperationObserver {
@@ -88,14 +89,14 @@ final class GroundTruth implements OperationObserver {
     }
 
     private void note(TraceEvent event) {
-        if (event.protocol().equals("replication") && event.kind().equals("serving")) {
+        if (event.isFrom(TraceProtocol.REPLICATION) && event.kind().equals("serving")) {
             // A node may lead for less than one step if the next election has already begun.
             (event.group() == Links.RING_GROUP ? ring : auction).leads(event.node(), event.epoch());
         }
-        if (event.protocol().equals("election") && event.kind().equals("started")) {
+        if (event.isFrom(TraceProtocol.ELECTION) && event.kind().equals("started")) {
             (event.group() == Links.RING_GROUP ? ring : auction).starts.add(event);
         }
-        if (event.protocol().equals("election") && event.isSending()) {
+        if (event.isFrom(TraceProtocol.ELECTION) && event.isSending()) {
             (event.group() == Links.RING_GROUP ? ring : auction).sent.add(event.at(world.nowMs()));
         }
     }

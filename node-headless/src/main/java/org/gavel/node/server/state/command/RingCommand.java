@@ -17,7 +17,12 @@ public interface RingCommand {
 
     /** Returns the type that the log stores. It is the record's own name, so renaming a record changes the format. */
     default String type() {
-        return getClass().getSimpleName().toLowerCase(Locale.ROOT);
+        return typeOf(getClass());
+    }
+
+    /** Returns the {@link #type} of the commands of this class. */
+    static String typeOf(Class<? extends RingCommand> command) {
+        return command.getSimpleName().toLowerCase(Locale.ROOT);
     }
 
     /** Returns the command as JSON in UTF-8. */

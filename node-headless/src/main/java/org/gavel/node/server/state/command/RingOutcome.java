@@ -20,6 +20,9 @@ public record RingOutcome(String type, boolean accepted, String auctionId, long 
     /** The type of an entry that is no command of this version. */
     public static final String UNKNOWN = "unknown";
 
+    /** The type of an entry that is no command: a configuration, or a no-op. */
+    public static final String CONFIG = "config";
+
     /** What an outcome says about the auction that it concerns. */
     public interface Auction {
         String auctionId();
@@ -57,7 +60,7 @@ public record RingOutcome(String type, boolean accepted, String auctionId, long 
     /** UTF-8 JSON; empty fields are left out. */
     public byte[] toJson() {
         boolean names = !auctionId.isEmpty();
-        return JsonFields.bytes(Json.object("type", type, "result", type.equals("config") ? null : accepted ? "accepted" : "rejected", "auctionId", names ? auctionId : null,
+        return JsonFields.bytes(Json.object("type", type, "result", type.equals(CONFIG) ? null : accepted ? "accepted" : "rejected", "auctionId", names ? auctionId : null,
             "group", names ? group : null, "state", names ? state : null, "repeat", repeat ? true : null, "reason", reason.isEmpty() ? null : reason));
     }
 

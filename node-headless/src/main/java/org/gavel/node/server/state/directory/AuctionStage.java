@@ -1,5 +1,6 @@
 package org.gavel.node.server.state.directory;
 
+import org.gavel.protocol.messages.LookupState;
 import org.gavel.protocol.wire.Worded;
 
 /** How the ring's directory knows an auction. */
@@ -20,6 +21,18 @@ public enum AuctionStage implements Worded {
     /** Claimed, and not confirmed by an active. */
     public boolean isBeginning() {
         return this == ASSIGNED || this == ELECTING;
+    }
+
+    /** Returns the state in which a lookup reply reports this stage. */
+    public LookupState lookupState() {
+        return switch (this) {
+            case ASSIGNED -> LookupState.ASSIGNED;
+            case ELECTING -> LookupState.ELECTING;
+            case RUNNING -> LookupState.RUNNING;
+            case FINISHED -> LookupState.FINISHED;
+            case CANCELLED -> LookupState.CANCELLED;
+            case LAPSED -> LookupState.LAPSED;
+        };
     }
 
     public boolean isOver() {

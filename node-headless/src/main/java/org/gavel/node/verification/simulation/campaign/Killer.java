@@ -9,8 +9,10 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.node.verification.simulation.check.Invariants;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /** Ends processes of every role, at random moments and at chosen ones, and starts them again; never more than the groups survive. */
 final class Killer {
@@ -210,10 +212,10 @@ final class Killer {
 
     private boolean isMoment(Armed due, TraceEvent event) {
         return switch (due.kind) {
-            case KILL_IN_ELECTION -> event.protocol().equals("election");
-            case KILL_IN_TAKE_OVER -> event.protocol().equals("replication") && (event.is(TraceKind.CANDIDATE) || event.is(TraceKind.PROMISED)
+            case KILL_IN_ELECTION -> event.isFrom(TraceProtocol.ELECTION);
+            case KILL_IN_TAKE_OVER -> event.isFrom(TraceProtocol.REPLICATION) && (event.is(TraceKind.CANDIDATE) || event.is(TraceKind.PROMISED)
                 || event.is(TraceKind.SERVING));
-            case KILL_IN_REPLACEMENT -> event.protocol().equals("auction") && REPLACEMENT_STEPS.contains(event.type());
+            case KILL_IN_REPLACEMENT -> event.isFrom(AuctionTraceSource.AUCTION) && REPLACEMENT_STEPS.contains(event.type());
             default -> false;
         };
     }

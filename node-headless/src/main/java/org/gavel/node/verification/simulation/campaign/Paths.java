@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.gavel.protocol.host.simulation.NetworkCounters;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /** Counts which recovery paths nodes and clients really took, as their traces tell, and what the network did. */
 final class Paths {
@@ -48,7 +49,7 @@ final class Paths {
             return;
         }
         boolean ended = event.isProofOfEnd();
-        boolean ofGroup = event.protocol().equals("election") || event.protocol().equals("replication");
+        boolean ofGroup = event.isFrom(TraceProtocol.ELECTION) || event.isFrom(TraceProtocol.REPLICATION);
         String group = !ofGroup ? "" : event.group() == Links.NODE_GROUP ? "founding " : event.group() == Links.RING_GROUP ? "ring " : "auction ";
         coverage.count(group + event.protocol() + " " + event.kind() + (ended ? ", known ended" : ""));
     }

@@ -8,6 +8,7 @@ import org.gavel.node.server.state.RingCommands;
 import org.gavel.node.server.state.command.RingCommand;
 import org.gavel.node.server.state.command.RingOutcome;
 import org.gavel.node.server.state.directory.DirectoryCommand;
+import org.gavel.protocol.auction.EntryKind;
 import org.gavel.protocol.auction.Outcome;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.membership.ViewPayload;
@@ -105,7 +106,7 @@ final class CatalogueModel {
         }
         if (result.sold()) {
             sell(entry, itemId, auctionId);
-        } else if (result.type().equals("closed")) {
+        } else if (result.kind() == EntryKind.CLOSED) {
             claimedBy.remove(itemId);
         }
     }

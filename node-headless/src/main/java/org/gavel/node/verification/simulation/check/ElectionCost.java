@@ -5,6 +5,7 @@ import java.util.Map;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /**
  * Messages of the elections of auctions' first actives while nothing disturbs the network: at most n(n+1)/2 tokens (invariant 10). An election that a fault
@@ -36,7 +37,7 @@ final class ElectionCost {
     }
 
     void traced(TraceEvent event) {
-        if (!event.protocol().equals("election") || event.group() == Links.NODE_GROUP || event.group() == Links.RING_GROUP) {
+        if (!event.isFrom(TraceProtocol.ELECTION) || event.group() == Links.NODE_GROUP || event.group() == Links.RING_GROUP) {
             return;
         }
         switch (event.type()) {

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceProtocol;
 import org.gavel.testing.TestProfile;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
@@ -56,7 +57,7 @@ class FailoverTimeTest {
 
             assertThat(hops)
                     .as("seed %d", seed)
-                    .filteredOn(event -> event.protocol().equals("election"))
+                    .filteredOn(event -> event.isFrom(TraceProtocol.ELECTION))
                     .anyMatch(event -> event.kind().equals("nominated"))
                     .noneMatch(event -> event.peer().equals(leaver.uid()));
         }

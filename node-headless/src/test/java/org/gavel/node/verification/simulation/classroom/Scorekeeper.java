@@ -12,6 +12,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.trace.TraceProtocol;
 
 /** Watches a simulated class from outside, and adds up its {@link Score}. */
 final class Scorekeeper {
@@ -50,7 +51,7 @@ final class Scorekeeper {
     void countElections() {
         world.traces(event -> {
             // The bootstrap election has no epochs of its own.
-            if (event.protocol().equals("election") && event.group() != Links.NODE_GROUP) {
+            if (event.isFrom(TraceProtocol.ELECTION) && event.group() != Links.NODE_GROUP) {
                 onElectionStep(event);
             }
         });

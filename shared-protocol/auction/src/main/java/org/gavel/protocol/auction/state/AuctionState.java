@@ -187,7 +187,7 @@ public final class AuctionState implements RelayedBids.Auction {
     }
 
     private Outcome foreign(AuctionCommand command, Uid client, ReasonCode rule) {
-        return outcome(command.type(), Result.REJECTED, client, command.type().equals("bid") ? command.amountCents() : 0, rule.with(command.type()));
+        return outcome(command.type(), Result.REJECTED, client, EntryKind.BID.is(command.type()) ? command.amountCents() : 0, rule.with(command.type()));
     }
 
     private Outcome open(AuctionTerms opened, RuleSet rules) {
@@ -448,14 +448,14 @@ public final class AuctionState implements RelayedBids.Auction {
 
     @Override
     public Outcome outcome(String type, Result result, Uid by, long amountCents, Reason why) {
-        return outcome(type, result, by, amountCents, why, type.equals("closed") ? highBid().details() : BidDetails.NONE);
+        return outcome(type, result, by, amountCents, why, EntryKind.CLOSED.is(type) ? highBid().details() : BidDetails.NONE);
     }
 
     private Outcome outcome(String type, Result result, Uid by, long amountCents, Reason why, BidDetails details) {
         Participant participant = bidders.of(by);
         String name = participant != null ? participant.name() : by.isNobody() ? "" : by.shortForm();
-        return new Outcome(type, result, by, name, amountCents, standing(), sold && type.equals("closed"), why,
-                type.equals("closed") ? leadingBid() : CommandId.NONE, "", 0, details);
+        return new Outcome(type, result, by, name, amountCents, standing(), sold && EntryKind.CLOSED.is(type), why,
+                EntryKind.CLOSED.is(type) ? leadingBid() : CommandId.NONE, "", 0, details);
     }
 
     /** When the auctioneer has to say that it is time, in auction time: this auction ends then, or one of its lots does, or the next one comes. */

@@ -6,6 +6,7 @@ import org.gavel.protocol.host.BoundedCollections;
 import org.gavel.protocol.host.Host;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.LookupState;
 import org.gavel.protocol.text.PlainText;
 
 /**
@@ -53,7 +54,7 @@ public final class ClusterWarning {
         if (reply.view().isNone() || quorum && !fromManager && current != null) {
             return;
         }
-        String cause = fromManager && !"standstill".equals(reply.auctionState()) ? reply.notice() : null;
+        String cause = fromManager && reply.auctionState() != LookupState.STANDSTILL ? reply.notice() : null;
         cause = cause == null ? causeFromReplies(reply, quorum) : cause;
         current = cause == null
                 ? null

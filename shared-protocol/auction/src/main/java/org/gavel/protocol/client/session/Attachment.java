@@ -13,6 +13,8 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.AuctionTraceSource;
+import org.gavel.protocol.messages.LookupState;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.Message;
@@ -186,7 +188,7 @@ public final class Attachment {
             return;
         }
         if (calls.isOfOwnRing(reply)) {
-            ownRingCannotKnow = reply.group() == 0 && !"unknown".equals(reply.auctionState());
+            ownRingCannotKnow = reply.group() == 0 && reply.auctionState() != LookupState.UNKNOWN;
         }
         boolean onlyThere = ownRingCannotKnow && reply.group() != 0 && context.host().nowMs() - startedAtMs >= ServerCalls.OWN_RING_MS;
         if (owner.nextIndex() == 0 && !onlyThere && calls.isOfAnotherRing(reply, startedAtMs)) {
@@ -200,19 +202,19 @@ public final class Attachment {
         }
         namesakeSinceMs = NEVER;
         NodeRef named = reply.active();
-        unknowns = "unknown".equals(reply.auctionState()) ? unknowns : 0;
+        unknowns = reply.auctionState() == LookupState.UNKNOWN ? unknowns : 0;
         boolean ownWord = named != null && reply.answerer() != null && named.sameStart(reply.answerer());
-        if (ownWord && isAttached() && named.sameStart(active) && "running".equals(reply.auctionState())) {
+        if (ownWord && isAttached() && named.sameStart(active) && reply.auctionState() == LookupState.RUNNING) {
             lookup.onAwaitedAnswer(reply.requestId());
         }
-        if (named != null && isNews(named, ownWord, "paused".equals(reply.auctionState()))) {
+        if (named != null && isNews(named, ownWord, reply.auctionState() == LookupState.PAUSED)) {
             becomeAttaching(named, reply.group());
-        } else if (named == null && state == State.LOOKING && "finished".equals(reply.auctionState()) && reply.answerer() != null) {
+        } else if (named == null && state == State.LOOKING && reply.auctionState() == LookupState.FINISHED && reply.answerer() != null) {
             becomeAttaching(reply.answerer(), reply.group());
-        } else if (named == null && state == State.LOOKING && "standstill".equals(reply.auctionState()) && reply.notice() != null) {
+        } else if (named == null && state == State.LOOKING && reply.auctionState() == LookupState.STANDSTILL && reply.notice() != null) {
             standstill = reply.notice();
             owner.onStandstill(standstill);
-        } else if (named == null && state == State.LOOKING && "unknown".equals(reply.auctionState()) && reply.inm() != null) {
+        } else if (named == null && state == State.LOOKING && reply.auctionState() == LookupState.UNKNOWN && reply.inm() != null) {
             onUnknown();
         }
     }
@@ -454,7 +456,7 @@ public final class Attachment {
 
     void trace(TraceKind kind, String sentence) {
         if (context.host().tracing()) {
-            context.host().trace(TraceEvent.of(context.host().wallClockMs(), context.settings().bidder(), "client", kind.word(), group,
+            context.host().trace(TraceEvent.of(context.host().wallClockMs(), context.settings().bidder(), AuctionTraceSource.CLIENT.word(), kind.word(), group,
                     active == null ? Uid.NOBODY : active.uid(), sentence));
         }
     }

@@ -26,6 +26,7 @@ import org.gavel.protocol.client.requests.ServerCalls;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.QuorumNotice;
 import org.gavel.protocol.multicast.OrderedReceiver;
 import org.gavel.protocol.trace.TraceKind;
 import org.gavel.protocol.wire.LogEntry;
@@ -426,7 +427,7 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
     }
 
     private void onNotice(Message.Notice notice) {
-        boolean isPaused = notice.code().equals("paused");
+        boolean isPaused = QuorumNotice.PAUSED.isCodeOf(notice);
         attachment.onPaused(isPaused);
         observer.onConnected(!isPaused);
         audience.notice(isPaused ? NoticeKind.PAUSED : NoticeKind.RESUMED, notice.sentence());
