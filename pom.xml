@@ -12,7 +12,13 @@
   <modules>
     <module>shared-protocol/stack</module>
     <module>shared-protocol/auction</module>
-    <module>node-headless</module>
+    <module>shared-protocol/client</module>
+    <module>node-headless/files</module>
+    <module>node-headless/server</module>
+    <module>node-headless/simulator</module>
+    <module>node-headless/campaign</module>
+    <module>node-headless/hosting</module>
+    <module>node-headless/program</module>
     <module>desktop-app</module>
   </modules>
 
@@ -33,9 +39,15 @@
     <gavel.forkTimeoutSeconds>3600</gavel.forkTimeoutSeconds>
     <!-- Tests and the programs that they start get this folder in place of the user's home. -->
     <gavel.testHome>${project.build.directory}/home</gavel.testHome>
-    <!-- Every module compiles these with its tests. The stack has only its own. -->
+    <!-- Each of these lists a module's fixtures and those that they need. A module compiles gavel.fixtures with its tests. -->
     <gavel.stackFixtures>${maven.multiModuleProjectDirectory}/shared-protocol/stack/src/fixtures/java</gavel.stackFixtures>
-    <gavel.auctionFixtures>${maven.multiModuleProjectDirectory}/shared-protocol/auction/src/fixtures/java</gavel.auctionFixtures>
+    <gavel.auctionFixtures>${gavel.stackFixtures},${maven.multiModuleProjectDirectory}/shared-protocol/auction/src/fixtures/java</gavel.auctionFixtures>
+    <gavel.clientFixtures>${gavel.auctionFixtures},${maven.multiModuleProjectDirectory}/shared-protocol/client/src/fixtures/java</gavel.clientFixtures>
+    <gavel.filesFixtures>${gavel.clientFixtures},${maven.multiModuleProjectDirectory}/node-headless/files/src/fixtures/java</gavel.filesFixtures>
+    <gavel.serverFixtures>${gavel.filesFixtures},${maven.multiModuleProjectDirectory}/node-headless/server/src/fixtures/java</gavel.serverFixtures>
+    <gavel.fixtures>${gavel.clientFixtures}</gavel.fixtures>
+    <!-- The simulator's build and the campaign's tests use this code, and no jar has it. -->
+    <gavel.patchCompiler>${maven.multiModuleProjectDirectory}/node-headless/simulator/src/build/java</gavel.patchCompiler>
 
     <!-- The two runnable jars carry their libraries' licences here, and the packages copy them. -->
     <licences.folder>${project.build.outputDirectory}/META-INF/licences</licences.folder>
@@ -78,7 +90,13 @@
     <dependencies>
       <dependency><groupId>org.gavel</groupId><artifactId>protocol-stack</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>org.gavel</groupId><artifactId>protocol-auction</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>org.gavel</groupId><artifactId>node-headless</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gavel</groupId><artifactId>protocol-client</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gavel</groupId><artifactId>node-files</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gavel</groupId><artifactId>node-server</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gavel</groupId><artifactId>node-simulator</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gavel</groupId><artifactId>node-campaign</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gavel</groupId><artifactId>node-hosting</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>org.gavel</groupId><artifactId>node-program</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>${gson.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>org.jline</groupId><artifactId>jline</artifactId><version>${jline.version}</version></dependency>
@@ -143,7 +161,7 @@
             <executions>
               <execution>
                 <goals><goal>add-test-source</goal></goals>
-                <configuration><sources><source>${gavel.stackFixtures}</source><source>${gavel.auctionFixtures}</source></sources></configuration>
+                <configuration><sources>${gavel.fixtures}</sources></configuration>
               </execution>
             </executions>
           </plugin>
@@ -163,6 +181,9 @@
                     <!-- These jars stand for others, which have the classes. -->
                     <ignored>org.junit.jupiter:junit-jupiter</ignored>
                     <ignored>org.openjfx</ignored>
+                    <!-- The app's jar has the whole node, which the app starts by name. -->
+                    <ignored>org.gavel:node-program</ignored>
+                    <ignored>org.gavel:node-server</ignored>
                     <!-- Gavel loads a font, a script and a windowing toolkit from these by name. -->
                     <ignored>com.formdev:flatlaf-fonts-inter</ignored>
                     <ignored>com.deque.html.axe-core:selenium</ignored>
@@ -174,6 +195,11 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- Only the app's module runs its tests. -->
+      <id>ui</id>
+      <properties><skipTests>true</skipTests></properties>
     </profile>
     <profile>
       <!-- Simulations are quicker with large pages. Only a JVM for Linux knows this option. -->
@@ -198,7 +224,7 @@
                 <configuration>
                   <rules>
                     <alwaysFail>
-                      <message>JavaFX has no libraries for an ARM JDK on Windows. Use an x64 JDK, which also runs on this computer: install one, set JAVA_HOME to it, and build again. To build only the node with this JDK, run: mvn -Dquick "-Denforcer.skip" -pl node-headless -am package</message>
+                      <message>JavaFX has no libraries for an ARM JDK on Windows. Use an x64 JDK, which also runs on this computer: install one, set JAVA_HOME to it, and build again. To build only the node with this JDK, run: mvn -Dquick "-Denforcer.skip" -pl node-headless/program -am package</message>
                     </alwaysFail>
                   </rules>
                 </configuration>
@@ -354,7 +380,7 @@
           <!-- .ci/lint says which files. -->
           <configuration>
             <includeTestSourceDirectory>true</includeTestSourceDirectory>
-            <testSourceDirectories><directory>src/test/java</directory><directory>src/fixtures/java</directory></testSourceDirectories>
+            <testSourceDirectories><directory>src/test/java</directory><directory>src/fixtures/java</directory><directory>src/build/java</directory></testSourceDirectories>
             <violationSeverity>warning</violationSeverity>
           </configuration>
           <dependencies>
@@ -367,7 +393,7 @@
           <configuration>
             <java>
               <!-- The scan stays out of 'target', which a build may be changing at the same time. -->
-              <includes><include>*/src/**/*.java</include><include>shared-protocol/*/src/**/*.java</include><include>*/packaging/**/*.java</include><include>docs/**/*.java</include></includes>
+              <includes><include>desktop-app/src/**/*.java</include><include>shared-protocol/*/src/**/*.java</include><include>node-headless/*/src/**/*.java</include><include>*/packaging/**/*.java</include><include>docs/**/*.java</include></includes>
               <palantirJavaFormat><version>2.71.0</version><formatJavadoc>true</formatJavadoc></palantirJavaFormat>
             </java>
           </configuration>
@@ -389,7 +415,7 @@
                 <excludedScopes>test,provided</excludedScopes>
                 <excludedGroups>org.gavel</excludedGroups>
                 <failOnMissing>true</failOnMissing>
-                <fileTemplate>${project.basedir}/../desktop-app/packaging/licences.ftl</fileTemplate>
+                <fileTemplate>${maven.multiModuleProjectDirectory}/desktop-app/packaging/licences.ftl</fileTemplate>
                 <outputDirectory>${licences.folder}</outputDirectory>
                 <thirdPartyFilename>licences.txt</thirdPartyFilename>
                 <force>true</force>

@@ -35,7 +35,13 @@
   <dependencies>
     <dependency><groupId>org.gavel</groupId><artifactId>protocol-stack</artifactId></dependency>
     <dependency><groupId>org.gavel</groupId><artifactId>protocol-auction</artifactId></dependency>
-    <dependency><groupId>org.gavel</groupId><artifactId>node-headless</artifactId></dependency>
+    <dependency><groupId>org.gavel</groupId><artifactId>protocol-client</artifactId></dependency>
+    <dependency><groupId>org.gavel</groupId><artifactId>node-files</artifactId></dependency>
+    <dependency><groupId>org.gavel</groupId><artifactId>node-simulator</artifactId></dependency>
+    <dependency><groupId>org.gavel</groupId><artifactId>node-hosting</artifactId></dependency>
+    <!-- The app's jar also runs nodes, but this scope keeps the app from importing the server or the command line. -->
+    <dependency><groupId>org.gavel</groupId><artifactId>node-server</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>org.gavel</groupId><artifactId>node-program</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.openjfx</groupId><artifactId>javafx-controls</artifactId></dependency>
     <dependency><groupId>org.openjfx</groupId><artifactId>javafx-fxml</artifactId></dependency>
     <dependency><groupId>org.openjfx</groupId><artifactId>javafx-graphics</artifactId><version>${javafx.version}</version><classifier>${jar.linux}</classifier></dependency>
@@ -65,7 +71,7 @@
     <profile>
       <!-- Runs this module's tests alone, up to those that are tagged "ci". -->
       <id>ui</id>
-      <properties><gavel.excludedTags>release</gavel.excludedTags></properties>
+      <properties><skipTests>false</skipTests><gavel.excludedTags>release</gavel.excludedTags></properties>
     </profile>
     <profile>
       <!-- Shows the tests' windows on the screen, one test at a time. -->
@@ -437,7 +443,7 @@
                   <includes><include>**/*.class</include><include>com/sun/jna/win32-*/**</include></includes>
                 </filter>
                 <filter>
-                  <artifact>org.gavel:node-headless</artifact>
+                  <artifact>org.gavel:node-program</artifact>
                   <excludes><exclude>META-INF/licences/**</exclude></excludes>
                 </filter>
                 <filter>

@@ -4,18 +4,15 @@
   <modelVersion>4.0.0</modelVersion>
   <parent><groupId>org.gavel</groupId><artifactId>gavel</artifactId><version>0.11.0</version><relativePath>../../pom.xml</relativePath></parent>
   <artifactId>protocol-auction</artifactId>
-  <name>Gavel: auction rules and client</name>
-  <description>What nodes and apps share about auctions: the rules, the ledger, the guests and the client</description>
+  <name>Gavel: auction rules</name>
+  <description>What nodes and apps share about auctions: the rules, the ledger and the guests</description>
+
+  <properties>
+    <gavel.fixtures>${gavel.auctionFixtures}</gavel.fixtures>
+  </properties>
 
   <dependencies>
     <dependency><groupId>org.gavel</groupId><artifactId>protocol-stack</artifactId></dependency>
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <id>ui</id>
-      <properties><skipTests>true</skipTests></properties>
-    </profile>
-  </profiles>
 </project>

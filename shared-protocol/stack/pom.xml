@@ -8,19 +8,12 @@
   <description>A ring of nodes that replicates any state machine: discovery, multicast, election and failover</description>
 
   <properties>
-    <gavel.auctionFixtures>${gavel.stackFixtures}</gavel.auctionFixtures>
+    <gavel.fixtures>${gavel.stackFixtures}</gavel.fixtures>
   </properties>
 
   <dependencies>
     <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <id>ui</id>
-      <properties><skipTests>true</skipTests></properties>
-    </profile>
-  </profiles>
 
   <build>
     <!-- The README's example runs with "target/*" as its class path, so no jar there may have a version in its name. -->

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { BillView } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/bill-view.js";
-import { Sales } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/sales.js";
+import { BillView } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/bill-view.js";
+import { Sales } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/sales.js";
 import { speak } from "./catalogue.js";
 
 speak("en");

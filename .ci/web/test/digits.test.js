@@ -3,7 +3,7 @@ import test from "node:test";
 import {
   parseWholeNumber,
   plainDigits,
-} from "../../../node-headless/src/main/resources/org/gavel/node/web/page/digits.js";
+} from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/digits.js";
 
 test("a number is read in any script, and nothing else is a number", () => {
   for (const text of ["٥٠١", "۵۰۱", "५०१", "＃５０１", "๕๐๑", "৫০১", "\u200f٥0۱ ", "𝟝𝟘𝟙"])

@@ -6,7 +6,7 @@ import {
   correctionInForce,
   counts,
   outcome,
-} from "../../../node-headless/src/main/resources/org/gavel/node/web/page/history-lines.js";
+} from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/history-lines.js";
 import { speak } from "./catalogue.js";
 
 const bid = (paddle, amountCents, struck) => ({ kind: "bid", paddle, amountCents, struck });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { LeanStream } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/lean-stream.js";
+import { LeanStream } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/lean-stream.js";
 
 test("the server learns of the latest open lot, once and in order", async (context) => {
   const fetch = context.mock.method(globalThis, "fetch", async () => new Response(null, { status: 204 }));

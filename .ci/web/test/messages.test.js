@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
-import { Messages } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/messages.js";
-import { News } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/news.js";
-import { Sales } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/sales.js";
+import { Messages } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/messages.js";
+import { News } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/news.js";
+import { Sales } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/sales.js";
 import { speak } from "./catalogue.js";
 
 speak("en");
@@ -66,7 +66,7 @@ const ofLedger = (entry, kind, more = {}) => ({
 });
 
 test("every kind of the API has words", () => {
-  const file = new URL("../../../node-headless/src/main/resources/org/gavel/node/web/openapi.json", import.meta.url);
+  const file = new URL("../../../node-headless/server/src/main/resources/org/gavel/node/web/openapi.json", import.meta.url);
   for (const kind of JSON.parse(readFileSync(file, "utf8")).components.schemas.NewsItem.properties.kind.enum) {
     const banner = openPage()([ofSale(1, kind, { amountCents: 100 })], RIVAL);
     assert.match(banner, /^banner \w+: [A-Z]/, kind);

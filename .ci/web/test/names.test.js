@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import test from "node:test";
-import { categoriesOf } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/lot-filter.js";
-import { nameKey } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/names.js";
+import { categoriesOf } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/lot-filter.js";
+import { nameKey } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/names.js";
 import { speak } from "./catalogue.js";
 
 test.beforeEach(() => speak("en"));

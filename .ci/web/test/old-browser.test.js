@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { runInNewContext } from "node:vm";
 import { catalogue } from "./catalogue.js";
 
-const PAGE = new URL("../../../node-headless/src/main/resources/org/gavel/node/web/page/", import.meta.url);
+const PAGE = new URL("../../../node-headless/server/src/main/resources/org/gavel/node/web/page/", import.meta.url);
 
 /**
  * Runs the page's classic script, and returns what the guest reads until the modules start.

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { setImmediate as settle } from "node:timers/promises";
-import { isStale, Outbox } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/outbox.js";
-import { Store } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/store.js";
+import { isStale, Outbox } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/outbox.js";
+import { Store } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/store.js";
 import { virtualTime } from "./virtual-time.js";
 
 const LOT = { lot: "1", title: "Clock", sale: { saleId: "s" } };

@@ -1,8 +1,8 @@
 // Feeds the streams that LeanStreamTest has recorded to the page's scripts, and compares what two pages would show.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { LeanStream } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/lean-stream.js";
-import { Sales } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/sales.js";
+import { LeanStream } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/lean-stream.js";
+import { Sales } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/sales.js";
 
 class Page {
   sales = new Sales(() => 0);

@@ -4,13 +4,13 @@ import {
   categoriesOf,
   filterLots,
   searchFor,
-} from "../../../node-headless/src/main/resources/org/gavel/node/web/page/lot-filter.js";
-import { Sales } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/sales.js";
+} from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/lot-filter.js";
+import { Sales } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/sales.js";
 import {
   answerMessage,
   risks,
   standingMessage,
-} from "../../../node-headless/src/main/resources/org/gavel/node/web/page/wording.js";
+} from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/wording.js";
 import { shown, speak } from "./catalogue.js";
 
 speak("en");

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { Connection } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/connection.js";
-import { Sales } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/sales.js";
-import { Servers } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/servers.js";
+import { Connection } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/connection.js";
+import { Sales } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/sales.js";
+import { Servers } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/servers.js";
 import { virtualTime } from "./virtual-time.js";
 
 const NAMES = ["east", "west", "north"];

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { Session } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/session.js";
+import { Session } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/session.js";
 
 /** Checks in with each name after a reload. The first request takes effect, but its answer is lost. */
 async function checkInAs(first, second) {

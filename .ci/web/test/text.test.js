@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import test from "node:test";
-import { EventParser } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/event-parser.js";
-import { formatLink, parseLink } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/router.js";
-import { parseJson } from "../../../node-headless/src/main/resources/org/gavel/node/web/page/text.js";
+import { EventParser } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/event-parser.js";
+import { formatLink, parseLink } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/router.js";
+import { parseJson } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/text.js";
 
 test("users' text cannot reorder its surroundings", () => {
   const parsed = parseJson(JSON.stringify({ name: "Bo\u202e05", title: "\u2069שלום", seller: null }));

@@ -14,11 +14,11 @@ import org.gavel.desktop.launch.Natives;
 import org.gavel.desktop.launch.NoToolkitException;
 import org.gavel.desktop.launch.SecondProcess;
 import org.gavel.desktop.launch.Start;
-import org.gavel.node.cli.SharedOptions;
+import org.gavel.node.options.SharedOptions;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.launcher.NodeProgram;
 import org.gavel.node.runtime.launcher.QuickStart;
-import org.gavel.node.text.SystemText;
+import org.gavel.node.system.SystemText;
 import org.gavel.protocol.web.Computer;
 
 /** The window's program. Not itself a JavaFX application class: those cannot be started from the class path. */

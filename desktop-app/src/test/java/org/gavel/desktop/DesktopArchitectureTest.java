@@ -21,7 +21,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,6 +29,7 @@ import javafx.application.Platform;
 import javafx.scene.control.Dialog;
 import javafx.stage.Stage;
 import org.gavel.protocol.election.Quorum;
+import org.gavel.testing.SourceFolders;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -51,29 +51,6 @@ class DesktopArchitectureTest {
     /** The sale and the bid form are parts of the Auctions screen. */
     private static final List<String> SCREENS = List.of("cluster", "auctions", "timeline", "charts", "settings", "learn", "checkout", "overview");
 
-    /** What the app may use of the node module, and from which of its own packages. Lessons look inside simulated nodes. */
-    private static final Map<String, List<String>> NODE_SURFACE = Map.ofEntries(
-        Map.entry("client..", List.of(".")),
-        Map.entry("text", List.of(".")),
-        Map.entry("cli", List.of("", "launch", "feed")),
-        Map.entry("cli.output", List.of("feed")),
-        Map.entry("cli.command", List.of("feed")),
-        Map.entry("verification.linearizability", List.of("feed")),
-        Map.entry("event", List.of("model.event", "screens.hosting", "screens.overview", "screens.sale..", "screens.start", "launch")),
-        Map.entry("catalogue", List.of("model.items")),
-        Map.entry("catalogue.lots..", List.of("screens.sale..", "screens.checkout")),
-        Map.entry("catalogue.merge", List.of("screens.sale..")),
-        Map.entry("catalogue.pictures", List.of("screens.sale..", "screens.bidform", "screens.overview")),
-        Map.entry("catalogue.results", List.of("screens.ledger", "shell.snapshot")),
-        Map.entry("runtime.cache", List.of("feed", "launch")),
-        Map.entry("runtime.launcher", List.of("", "feed", "launch", "shell", "screens.cluster")),
-        Map.entry("runtime.supervisor", List.of("feed", "shell", "screens.cluster")),
-        Map.entry("text.language", List.of("screens.sale..", "screens.ledger")),
-        Map.entry("tools.recording", List.of("model", "model.replay")),
-        Map.entry("verification.simulation", List.of("feed..", "screens.learn..")),
-        Map.entry("server", List.of("screens.learn.lesson")),
-        Map.entry("verification.mutation", List.of("screens.learn")));
-
     private static final JavaClasses WINDOW = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests()).importPackages("org.gavel.desktop");
 
     @Test
@@ -94,24 +71,14 @@ class DesktopArchitectureTest {
             String[] above = LAYERS.stream().skip(layer + 1L).map(DesktopArchitectureTest::qualified).toArray(String[]::new);
             noClasses().that().resideInAPackage(qualified(LAYERS.get(layer))).should().dependOnClassesThat().resideInAnyPackage(above).check(WINDOW);
         }
-        noClasses().that().resideInAPackage("org.gavel.desktop.shell..").should().dependOnClassesThat().resideInAPackage("org.gavel.node.server..").check(WINDOW);
-    }
-
-    @Test
-    void shouldUseOnlyTheNamedSurfaceOfTheNodeModule() {
-        String[] surface = NODE_SURFACE.keySet().stream().map(part -> "org.gavel.node." + part).toArray(String[]::new);
-        noClasses().should().dependOnClassesThat(resideInAnyPackage("org.gavel.node..").and(DescribedPredicate.not(resideInAnyPackage(surface)))).check(WINDOW);
-        NODE_SURFACE.forEach((part, users) -> noClasses().that()
-            .resideOutsideOfPackages(users.stream().map(DesktopArchitectureTest::qualified).toArray(String[]::new))
-            .should().dependOnClassesThat().resideInAPackage("org.gavel.node." + part).allowEmptyShould(true).check(WINDOW));
     }
 
     /** The exceptions are older classes and types of the Java client, which keep their names. */
     @Test
     void shouldNameEachClassOnceInAllModules() throws IOException {
         List<String> names = new ArrayList<>();
-        for (String module : List.of("shared-protocol/stack", "shared-protocol/auction", "node-headless", "desktop-app")) {
-            try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
+        for (Path sources : SourceFolders.of(Path.of(".."))) {
+            try (Stream<Path> files = Files.walk(sources)) {
                 files.map(file -> file.getFileName().toString()).filter(name -> name.matches("[A-Z].*\\.java")).forEach(names::add);
             }
         }
@@ -138,7 +105,7 @@ class DesktopArchitectureTest {
     @Test
     void shouldKeepTheCommandLineOutOfModelsAndScreens() {
         noClasses().that().resideInAnyPackage(qualified("model.."), qualified("screens..")).should().dependOnClassesThat()
-                .resideInAnyPackage("org.gavel.node.cli..", "picocli..").check(WINDOW);
+                .resideInAnyPackage("org.gavel.node.options", "picocli..").check(WINDOW);
     }
 
     @Test

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.zip.CRC32;
 import javafx.scene.image.Image;
-import org.gavel.node.text.AtomicFile;
+import org.gavel.node.files.AtomicFile;
 
 /** Writes a picture as PNG (RFC 2083: eight bits each of red, green, blue; no filter), so that no other toolkit is needed for it. */
 public final class PngFile {

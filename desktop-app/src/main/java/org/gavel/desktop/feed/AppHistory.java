@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.gavel.node.cli.command.HistoryFile;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.HouseCall;
 import org.gavel.node.client.WrappedHouse;
+import org.gavel.node.verification.linearizability.HistoryFile;
 import org.gavel.node.verification.linearizability.HistoryRecorder;
 import org.gavel.node.verification.linearizability.RecordedHouse;
 import org.gavel.protocol.identity.Uid;
@@ -32,8 +32,7 @@ public final class AppHistory {
         try {
             return new AppHistory(HistoryFile.append(file, "app"));
         } catch (IOException e) {
-            throw new UncheckedIOException(
-                    "--history: " + e.getMessage() + "; choose another file", e);
+            throw new UncheckedIOException("--history: " + e.getMessage() + "; choose another file", e);
         }
     }
 

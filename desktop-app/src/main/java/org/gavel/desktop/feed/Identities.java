@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.gavel.node.client.identity.IdentityException;
-import org.gavel.node.client.identity.IdentityFile;
+import org.gavel.node.credentials.IdentityException;
+import org.gavel.node.credentials.IdentityFile;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.text.Names;
 

@@ -3,7 +3,7 @@ package org.gavel.desktop.launch;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.gavel.node.text.SystemText;
+import org.gavel.node.system.SystemText;
 
 /**
  * The folder into which JavaFX unpacks native libraries that do not lie beside its jar. JavaFX tries the account's home

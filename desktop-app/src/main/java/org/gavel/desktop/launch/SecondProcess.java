@@ -9,13 +9,13 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javafx.application.Platform;
+import org.gavel.node.files.FileTrouble;
 import org.gavel.node.runtime.cache.CachedCopy;
 import org.gavel.node.runtime.cache.ClassArchives;
 import org.gavel.node.runtime.cache.ClassArchives.Kind;
 import org.gavel.node.runtime.cache.ShutdownHooks;
 import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.launcher.JvmLauncher;
-import org.gavel.node.text.FileTrouble;
 
 /**
  * Restarts the program in a second JVM and waits for it, because a jar cannot set JVM options but a command line can.

@@ -43,15 +43,15 @@ import org.gavel.desktop.ui.NotesPart;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.SaveDialog;
 import org.gavel.desktop.ui.ScreenId;
-import org.gavel.node.client.identity.AccountFolders;
-import org.gavel.node.client.identity.IdentityFile;
 import org.gavel.node.client.web.WebLinks;
+import org.gavel.node.credentials.AccountFolders;
+import org.gavel.node.credentials.IdentityFile;
 import org.gavel.node.event.EventException;
 import org.gavel.node.event.Events;
+import org.gavel.node.files.FileTrouble;
 import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.system.SystemText;
 import org.gavel.node.text.Durations;
-import org.gavel.node.text.FileTrouble;
-import org.gavel.node.text.SystemText;
 import org.gavel.protocol.web.Computer;
 
 /** From options to a window, or to a picture. */

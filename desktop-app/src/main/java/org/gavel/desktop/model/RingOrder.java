@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.gavel.desktop.feed.FeedBuffer;
-import org.gavel.node.tools.recording.Moment;
+import org.gavel.node.recording.Moment;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.NodeStatus;
 

@@ -11,7 +11,7 @@ import javafx.stage.FileChooser.ExtensionFilter;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.FileChoice;
-import org.gavel.node.text.SystemText;
+import org.gavel.node.system.SystemText;
 
 /**
  * The answer of a file chooser.

@@ -8,7 +8,7 @@ import org.gavel.desktop.model.preferences.PreferencesModel;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Dialogs;
 import org.gavel.desktop.ui.Ids;
-import org.gavel.node.client.Passphrases;
+import org.gavel.node.credentials.Passphrases;
 import org.gavel.protocol.seal.Phrase;
 
 /** Dialogs that ask for one line of text and accept only valid input. The callback does not run if the user cancels. */

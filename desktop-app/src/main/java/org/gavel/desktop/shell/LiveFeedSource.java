@@ -14,7 +14,7 @@ import org.gavel.desktop.feed.LiveFeed;
 import org.gavel.desktop.feed.LocalNodes;
 import org.gavel.desktop.feed.RivalBidder;
 import org.gavel.desktop.model.event.EventAccess;
-import org.gavel.node.client.identity.IdentityFile;
+import org.gavel.node.credentials.IdentityFile;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.protocol.identity.Uid;

@@ -20,7 +20,7 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.NotesPart;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.SaveDialog;
-import org.gavel.node.text.AtomicFile;
+import org.gavel.node.files.AtomicFile;
 
 /** Exports pages for a student's notes, at print resolution and always in the light theme. */
 public final class NotesExport {

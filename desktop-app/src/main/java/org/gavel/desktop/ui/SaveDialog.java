@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import javafx.stage.FileChooser;
-import org.gavel.node.text.FileTrouble;
+import org.gavel.node.files.FileTrouble;
 
 /** Saves something to a file that the user chooses, without holding up the window. */
 public final class SaveDialog {

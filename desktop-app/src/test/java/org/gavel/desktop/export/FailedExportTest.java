@@ -13,7 +13,7 @@ import org.gavel.desktop.testing.FakeDesk;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.SaveDialog;
-import org.gavel.node.text.AtomicFile;
+import org.gavel.node.files.AtomicFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

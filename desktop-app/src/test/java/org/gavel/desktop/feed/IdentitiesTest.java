@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.gavel.node.client.identity.IdentityFile;
+import org.gavel.node.credentials.IdentityFile;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.web.Computer;
 import org.junit.jupiter.api.Test;

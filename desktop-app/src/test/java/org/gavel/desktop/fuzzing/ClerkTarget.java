@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.gavel.desktop.testing.SampleSale;
-import org.gavel.node.text.ClerkInput;
+import org.gavel.node.clerk.ClerkInput;
 import org.gavel.protocol.client.SaleInfo;
 
 /** Reads a clerk's line in a live and in a silent sale. */

@@ -11,8 +11,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
-import org.gavel.node.catalogue.pictures.PictureException;
-import org.gavel.node.catalogue.pictures.PictureScaler;
+import org.gavel.node.pictures.PictureException;
+import org.gavel.node.pictures.PictureScaler;
 
 /** Reads a small picture with the input as its metadata: segments of a JPEG, or else the Exif chunk of a PNG. */
 final class ExifTarget implements FuzzTarget {

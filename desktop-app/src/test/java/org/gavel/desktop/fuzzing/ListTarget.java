@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.gavel.node.catalogue.lots.LotsFile;
-import org.gavel.node.catalogue.lots.LotsFileException;
+import org.gavel.node.lists.LotsFile;
+import org.gavel.node.lists.LotsFileException;
 
 /** Reads a text file as a list of lots or of guests. */
 final class ListTarget implements FuzzTarget {

@@ -32,7 +32,7 @@ import org.gavel.protocol.wire.MalformedException;
  */
 final class LogTarget implements FuzzTarget {
     private static final String FIXTURE =
-            "node-headless/src/test/resources/org/gavel/node/cli/1865f66d-event/634456edca008549";
+            "node-headless/program/src/test/resources/org/gavel/node/cli/1865f66d-event/634456edca008549";
     private static final int HEADER_BYTES = 24;
     private static final int EDIT_BYTES = 5;
 

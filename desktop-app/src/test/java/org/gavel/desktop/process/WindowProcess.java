@@ -18,7 +18,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.gavel.desktop.testing.OwnProcess;
-import org.gavel.node.client.identity.IdentityFile;
+import org.gavel.node.credentials.IdentityFile;
 import org.gavel.protocol.web.Computer;
 import org.gavel.testing.Eventually;
 

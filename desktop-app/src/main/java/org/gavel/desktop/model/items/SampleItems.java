@@ -2,7 +2,7 @@ package org.gavel.desktop.model.items;
 
 import java.util.List;
 import java.util.Optional;
-import org.gavel.node.catalogue.ItemCatalogue;
+import org.gavel.node.items.ItemCatalogue;
 import org.gavel.protocol.auction.Item;
 
 /** Recognises the items that nodes offer when they have no items file. */

@@ -18,9 +18,9 @@ import org.gavel.desktop.feed.ReadOnlyFeed;
 import org.gavel.desktop.model.RingOrder;
 import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.model.election.ElectionHistory;
-import org.gavel.node.text.FileTrouble;
-import org.gavel.node.tools.recording.Moment;
-import org.gavel.node.tools.recording.TraceFile;
+import org.gavel.node.files.FileTrouble;
+import org.gavel.node.recording.Moment;
+import org.gavel.node.recording.TraceFile;
 import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.wire.MalformedException;
 

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.gavel.node.text.RegionalCsv;
+import org.gavel.node.results.RegionalCsv;
 import org.gavel.protocol.auction.HistoryLine;
 import org.gavel.protocol.auction.HistoryWords;
 

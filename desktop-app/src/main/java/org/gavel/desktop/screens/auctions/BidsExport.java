@@ -19,7 +19,7 @@ import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.SaveDialog;
 import org.gavel.node.client.AuctionHouse;
-import org.gavel.node.text.AtomicFile;
+import org.gavel.node.files.AtomicFile;
 import org.gavel.protocol.auction.HistoryPage;
 import org.gavel.protocol.auction.HistoryQuery;
 import org.gavel.protocol.auction.HistoryWords;

@@ -8,7 +8,7 @@ import javafx.scene.layout.Region;
 import javafx.scene.paint.Color;
 import javafx.scene.shape.Rectangle;
 import javafx.scene.transform.Scale;
-import org.gavel.node.catalogue.pictures.PictureSize;
+import org.gavel.node.pictures.PictureSize;
 
 /** Shows an item's photo, or else its drawing, or else a parcel on a colour that depends on the title. */
 public final class ItemPicture extends Region {

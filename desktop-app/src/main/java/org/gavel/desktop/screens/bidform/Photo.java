@@ -3,7 +3,7 @@ package org.gavel.desktop.screens.bidform;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import javafx.scene.image.Image;
-import org.gavel.node.catalogue.pictures.PictureSize;
+import org.gavel.node.pictures.PictureSize;
 
 /** The photo of an item. It is loaded only when a view asks for it, and equal photos show the same. */
 public interface Photo {

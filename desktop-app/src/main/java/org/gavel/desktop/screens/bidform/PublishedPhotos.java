@@ -12,9 +12,9 @@ import javafx.scene.image.Image;
 import org.gavel.desktop.model.event.SaleSummary;
 import org.gavel.desktop.model.phones.PhoneStatus;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.node.catalogue.pictures.PictureClient;
-import org.gavel.node.catalogue.pictures.PictureSize;
 import org.gavel.node.client.web.WebLinks;
+import org.gavel.node.pictures.PictureClient;
+import org.gavel.node.pictures.PictureSize;
 import org.gavel.protocol.client.LotInfo;
 
 /** Gives the photos that an organiser has published, and downloads them from the web nodes when they are shown. */

@@ -32,7 +32,7 @@ import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.client.prompts.Assessment;
 import org.gavel.node.event.EventNetwork;
 import org.gavel.node.event.SavedBackup;
-import org.gavel.node.text.SystemText;
+import org.gavel.node.system.SystemText;
 import org.gavel.protocol.identity.RestoredName;
 import org.gavel.protocol.seal.Phrase;
 import org.gavel.protocol.text.PlainText;

@@ -4,7 +4,7 @@ import java.util.Currency;
 import java.util.Locale;
 import org.gavel.desktop.model.preferences.PreferencesModel;
 import org.gavel.desktop.screens.ledger.LedgerModel;
-import org.gavel.node.client.Passphrases;
+import org.gavel.node.credentials.Passphrases;
 import org.gavel.protocol.auction.SaleTerms;
 import org.gavel.protocol.money.Currencies;
 import org.gavel.protocol.seal.Phrase;

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.gavel.desktop.screens.learn.lesson.Prediction;
-import org.gavel.node.text.PrivateFiles;
+import org.gavel.node.files.PrivateFiles;
 
 /**
  * The private file with a student's attempts at lessons. Each attempt is a line of JSON, and the file is only appended

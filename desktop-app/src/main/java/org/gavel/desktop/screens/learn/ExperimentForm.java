@@ -22,7 +22,7 @@ import org.gavel.desktop.ui.NumberField;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.SaveDialog;
 import org.gavel.desktop.ui.SegmentedRow;
-import org.gavel.node.text.AtomicFile;
+import org.gavel.node.files.AtomicFile;
 
 /** The dialog in which the user lays out a ring. It keeps its entries, so that the user can vary one at a time. */
 final class ExperimentForm {

@@ -28,7 +28,7 @@ import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Screen;
 import org.gavel.desktop.ui.ScreenId;
-import org.gavel.node.text.FileTrouble;
+import org.gavel.node.files.FileTrouble;
 import org.gavel.node.verification.mutation.BrokenRule;
 
 /** The Learn screen. It shows either the lists of lessons and rules, or one lesson beside the ring on which it runs. */

@@ -21,8 +21,8 @@ import org.gavel.desktop.screens.learn.lesson.Prediction;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.SaveDialog;
-import org.gavel.node.text.AtomicFile;
-import org.gavel.node.text.FileTrouble;
+import org.gavel.node.files.AtomicFile;
+import org.gavel.node.files.FileTrouble;
 import org.gavel.node.text.Markup;
 import org.gavel.protocol.text.Plurals;
 

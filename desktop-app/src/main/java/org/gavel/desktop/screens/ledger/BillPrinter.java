@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.Notice;
-import org.gavel.node.catalogue.results.BillsPage;
+import org.gavel.node.results.BillsPage;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Ledger;
 

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.TextField;
 import org.gavel.desktop.ui.Desk;
-import org.gavel.node.catalogue.results.WifiCode;
+import org.gavel.node.results.WifiCode;
 
 /** Asks whether the poster gets a second code, which joins the Wi-Fi. */
 final class WifiCodeDialog {

@@ -25,10 +25,10 @@ import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.SaleControls;
 import org.gavel.desktop.ui.SaleStep;
 import org.gavel.desktop.ui.ScreenId;
-import org.gavel.node.catalogue.pictures.PictureFolder;
 import org.gavel.node.client.event.ComputerState;
 import org.gavel.node.client.event.EventHealth;
 import org.gavel.node.event.EventSentences;
+import org.gavel.node.pictures.PictureFolder;
 import org.gavel.protocol.text.Plurals;
 
 /** Does what the Overview's buttons and the files dropped on it ask for. */

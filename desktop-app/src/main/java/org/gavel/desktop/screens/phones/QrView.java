@@ -7,7 +7,7 @@ import javafx.scene.shape.Rectangle;
 import javafx.scene.shape.SVGPath;
 import javafx.scene.transform.Scale;
 import javafx.stage.Window;
-import org.gavel.node.client.web.QrCode;
+import org.gavel.node.results.QrCode;
 
 /** Draws a QR code black on white in every theme, with a whole number of pixels to a module so that it stays sharp. */
 public final class QrView extends Region {

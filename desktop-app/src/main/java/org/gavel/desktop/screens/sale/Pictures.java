@@ -11,8 +11,8 @@ import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import javafx.scene.image.Image;
 import org.gavel.desktop.screens.bidform.Photo;
-import org.gavel.node.catalogue.pictures.PictureFolder;
-import org.gavel.node.catalogue.pictures.PictureSize;
+import org.gavel.node.pictures.PictureFolder;
+import org.gavel.node.pictures.PictureSize;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 

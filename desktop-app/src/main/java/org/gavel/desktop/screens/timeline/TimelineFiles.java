@@ -12,7 +12,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.NotesMenu;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.SaveDialog;
-import org.gavel.node.text.AtomicFile;
+import org.gavel.node.files.AtomicFile;
 
 /** The Timeline's exports, and the opening of a recording. */
 final class TimelineFiles {

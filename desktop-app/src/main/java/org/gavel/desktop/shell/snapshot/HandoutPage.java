@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import org.gavel.desktop.shell.snapshot.Handout.Row;
 import org.gavel.desktop.shell.snapshot.Handout.Seat;
-import org.gavel.node.catalogue.results.PrintedPage;
+import org.gavel.node.results.PrintedPage;
 import org.gavel.node.text.Markup;
 import org.gavel.protocol.identity.Uid;
 

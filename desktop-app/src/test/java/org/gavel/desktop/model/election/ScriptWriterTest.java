@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.gavel.desktop.model.election.Flight.Fate;
-import org.gavel.node.tools.recording.EarlierEvents;
+import org.gavel.node.recording.EarlierEvents;
 import org.gavel.protocol.explain.NodeNameIndex;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;

@@ -18,7 +18,7 @@ import org.gavel.desktop.model.election.Election;
 import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
-import org.gavel.node.tools.recording.TraceFile;
+import org.gavel.node.recording.TraceFile;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.DownCause;
 import org.gavel.protocol.trace.TraceEvent;

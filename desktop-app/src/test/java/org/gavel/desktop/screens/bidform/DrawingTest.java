@@ -2,7 +2,7 @@ package org.gavel.desktop.screens.bidform;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.gavel.node.catalogue.ItemCatalogue;
+import org.gavel.node.items.ItemCatalogue;
 import org.junit.jupiter.api.Test;
 
 class DrawingTest {

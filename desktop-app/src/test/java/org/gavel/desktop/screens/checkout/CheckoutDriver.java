@@ -3,9 +3,9 @@ package org.gavel.desktop.screens.checkout;
 import java.nio.file.Path;
 import java.util.function.BiConsumer;
 import org.gavel.desktop.screens.ledger.LedgerModel;
-import org.gavel.node.catalogue.lots.LotsFile;
 import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.prompts.Entry;
+import org.gavel.node.lists.LotsFile;
 import org.gavel.protocol.ledger.PaymentMethod;
 import org.gavel.protocol.web.GuestContacts;
 

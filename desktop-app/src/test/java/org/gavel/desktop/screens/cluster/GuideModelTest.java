@@ -17,7 +17,7 @@ import org.gavel.desktop.testing.SampleElection;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BidPanel;
 import org.gavel.desktop.ui.BoardLine;
-import org.gavel.node.tools.recording.InferredElections;
+import org.gavel.node.recording.InferredElections;
 import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.explain.ElectionAccount;
 import org.gavel.protocol.identity.Uid;

@@ -13,7 +13,7 @@ import org.gavel.desktop.testing.FakeFeed;
 import org.gavel.desktop.testing.Statuses;
 import org.gavel.desktop.ui.BoardLine;
 import org.gavel.desktop.ui.RoleMark.Kind;
-import org.gavel.node.tools.recording.TraceFile;
+import org.gavel.node.recording.TraceFile;
 import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.election.ElectionState;
 import org.gavel.protocol.monitor.DownCause;

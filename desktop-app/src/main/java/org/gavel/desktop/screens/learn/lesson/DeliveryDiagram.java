@@ -59,7 +59,7 @@ final class DeliveryDiagram implements DiagramSource {
         this.cluster = cluster;
         cluster.auctioneer().ifPresent(node -> {
             follow(node.name());
-            arrived = node.inside().auctionGroup().lastIndex();
+            arrived = node.facts().auctionGroup().lastIndex();
         });
         Deliveries deliveries = cluster.deliveries();
         deliveries
@@ -130,7 +130,7 @@ final class DeliveryDiagram implements DiagramSource {
     /** Draws each bid when it arrives, because bids can overtake each other on the way. */
     private void observe(SimulatedNode auctioneer) {
         follow(auctioneer.name());
-        if (auctioneer.inside().auctionGroup().lastIndex() <= arrived) {
+        if (auctioneer.facts().auctionGroup().lastIndex() <= arrived) {
             return;
         }
         for (LoggedBid bid : LoggedBid.in(cluster.world(), auctioneer)) {
@@ -144,7 +144,7 @@ final class DeliveryDiagram implements DiagramSource {
                         + ". Not even its sender delivers it yet.";
             }
         }
-        arrived = auctioneer.inside().auctionGroup().lastIndex();
+        arrived = auctioneer.facts().auctionGroup().lastIndex();
     }
 
     private Lane lane(String node) {

@@ -89,7 +89,7 @@ final class GoalWatch {
                             .findFirst())
                     .orElse(null);
         }
-        ReplicatedGroup log = auctioneer.inside().auctionGroup();
+        ReplicatedGroup log = auctioneer.facts().auctionGroup();
         wasCommitted |= entry != null && log != null && log.committedIndex() >= entry.index();
     }
 
@@ -99,7 +99,7 @@ final class GoalWatch {
             stored.add(follower);
         }
         boolean leads = cluster.auctioneer().equals(Optional.of(follower));
-        ReplicatedGroup log = follower.inside().auctionGroup();
+        ReplicatedGroup log = follower.facts().auctionGroup();
         return switch (goal) {
             case BID_SURVIVES ->
                 leads

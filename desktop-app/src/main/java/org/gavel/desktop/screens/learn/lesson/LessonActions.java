@@ -332,7 +332,7 @@ final class LessonActions {
             List<SimulatedNode> followers = selector(ALL_FOLLOWERS).in(cluster);
             List<SimulatedNode> candidates = Collections.disjoint(chosen, followers)
                     ? selector(IDLE).in(cluster).stream()
-                            .filter(node -> node.inside().isMember())
+                            .filter(node -> node.facts().isMember())
                             .toList()
                     : followers;
             new Initiators(cluster.world(), candidates, chosen).arm();

@@ -157,8 +157,8 @@ final class LessonCluster implements ElectionAccount.Names {
         return manager != null
                 && world.livingNodes().stream()
                         .filter(node -> isCutOff(node) != isCutOff(manager))
-                        .allMatch(node -> !manager.inside().view().contains(node.uid())
-                                && (!node.inside().isManager() || node.inside().isRingPaused()));
+                        .allMatch(node -> !manager.facts().view().contains(node.uid())
+                                && (!node.facts().isManager() || node.facts().isRingPaused()));
     }
 
     Set<Uid> cutOffUids() {
@@ -249,7 +249,7 @@ final class LessonCluster implements ElectionAccount.Names {
 
     /** Returns the auction's state on the current auctioneer. */
     Optional<AuctionState> auction() {
-        return auctioneer().map(node -> node.inside().auctionState());
+        return auctioneer().map(node -> node.facts().auctionState());
     }
 
     void bid(SimulatedClient bidder, long cents) {

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.gavel.node.text.SavedText;
+import org.gavel.node.files.SavedText;
 
 /** Loads the built-in lessons and lesson files that users have written. */
 public final class LessonLibrary {

@@ -104,7 +104,7 @@ final class LogsDiagram implements DiagramSource {
         if (!node.isAlive()) {
             return Role.CRASHED;
         }
-        var group = node.inside().auctionGroup();
+        var group = node.facts().auctionGroup();
         if (cluster.isCutOff(node)) {
             return Role.CUT_OFF;
         }
@@ -122,7 +122,7 @@ final class LogsDiagram implements DiagramSource {
     private List<LoggedBid> read(SimulatedNode node) {
         List<LoggedBid> bids = LoggedBid.in(cluster.world(), node);
         bids.stream()
-                .filter(bid -> bid.index() <= node.inside().auctionGroup().committedIndex())
+                .filter(bid -> bid.index() <= node.facts().auctionGroup().committedIndex())
                 .forEach(committed::add);
         return bids;
     }

@@ -136,7 +136,7 @@ public final class Measure {
     List<Choice> nodes(LessonCluster cluster) {
         return cluster.world().livingNodes().stream()
                 .filter(node ->
-                        !ofAuction || cluster.auctionId().equals(node.inside().auctionId()))
+                        !ofAuction || cluster.auctionId().equals(node.facts().auctionId()))
                 .sorted(Comparator.comparing(SimulatedNode::uid))
                 .map(node ->
                         new Choice(shown(node), node.uid().value(), node.uid().value()))

@@ -114,8 +114,8 @@ final class NodeSelector {
             case "follower", "followers" -> world.followers(cluster.auctionId());
             case "idle node", "idle nodes" ->
                 world.livingNodes().stream()
-                        .filter(node -> node.inside().auctionId() == null
-                                && !node.inside().isManager())
+                        .filter(node -> node.facts().auctionId() == null
+                                && !node.facts().isManager())
                         .toList();
             default ->
                 stopped ? world.nodes().stream().filter(node -> !node.isAlive()).toList() : world.livingNodes();

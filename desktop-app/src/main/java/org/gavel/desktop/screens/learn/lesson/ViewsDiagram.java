@@ -44,21 +44,21 @@ final class ViewsDiagram implements DiagramSource {
 
     /** Returns the members of the node's view. */
     private static List<Cell> members(SimulatedNode node) {
-        if (!node.inside().isMember() || node.inside().view() == null) {
+        if (!node.facts().isMember() || node.facts().view() == null) {
             return List.of();
         }
-        return node.inside().view().nodes().stream()
+        return node.facts().view().nodes().stream()
                 .map(member -> new Cell(member.name(), Tone.PLAIN))
                 .toList();
     }
 
     private static String role(SimulatedNode node) {
-        NodeRef manager = node.inside().inm();
+        NodeRef manager = node.facts().manager();
         if (node.status().caretaker()
-                || node.inside().isManager() && node.inside().isRingPaused()) {
+                || node.facts().isManager() && node.facts().isRingPaused()) {
             return "no quorum";
         }
-        if (node.inside().isManager()) {
+        if (node.facts().isManager()) {
             return "manager";
         }
         return manager == null ? "no manager" : "follows " + manager.name();

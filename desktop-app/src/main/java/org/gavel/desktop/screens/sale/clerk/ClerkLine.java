@@ -4,8 +4,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.screens.sale.SaleModel;
-import org.gavel.node.text.ClerkInput;
-import org.gavel.node.text.ClerkSyntax;
+import org.gavel.node.clerk.ClerkInput;
+import org.gavel.node.clerk.ClerkSyntax;
 import org.gavel.protocol.auction.SaleWay;
 
 /**

@@ -16,9 +16,9 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.layout.VBox;
 import javafx.util.StringConverter;
 import org.gavel.desktop.ui.Labels;
-import org.gavel.node.catalogue.lots.Meaning;
-import org.gavel.node.catalogue.lots.Reading;
-import org.gavel.node.catalogue.lots.table.Row;
+import org.gavel.node.lists.Meaning;
+import org.gavel.node.lists.Reading;
+import org.gavel.node.lists.table.Row;
 import org.gavel.protocol.text.PlainText;
 
 /** The rows of a list's file, with a drop-down for the meaning of each column and a mark on each mistake. */

@@ -10,18 +10,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.gavel.desktop.feed.Failures;
-import org.gavel.node.catalogue.lots.Advice;
-import org.gavel.node.catalogue.lots.Decoding;
-import org.gavel.node.catalogue.lots.ListQuestion;
-import org.gavel.node.catalogue.lots.LoneTitles;
-import org.gavel.node.catalogue.lots.LotList;
-import org.gavel.node.catalogue.lots.LotsFile;
-import org.gavel.node.catalogue.lots.LotsFile.Hints;
-import org.gavel.node.catalogue.lots.LotsFileException;
-import org.gavel.node.catalogue.lots.Meaning;
-import org.gavel.node.catalogue.lots.Reading;
-import org.gavel.node.catalogue.lots.SaleCheck;
-import org.gavel.node.text.SystemText;
+import org.gavel.node.lists.Advice;
+import org.gavel.node.lists.Decoding;
+import org.gavel.node.lists.ListQuestion;
+import org.gavel.node.lists.LoneTitles;
+import org.gavel.node.lists.LotList;
+import org.gavel.node.lists.LotsFile;
+import org.gavel.node.lists.LotsFile.Hints;
+import org.gavel.node.lists.LotsFileException;
+import org.gavel.node.lists.Meaning;
+import org.gavel.node.lists.Reading;
+import org.gavel.node.lists.SaleCheck;
+import org.gavel.node.system.SystemText;
 
 /**
  * A lot list under review: its file, the user's choices of sheet, encoding, columns and number format, and what the

@@ -17,9 +17,9 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.gavel.desktop.ui.Fxml;
 import org.gavel.desktop.ui.Visibility;
-import org.gavel.node.catalogue.lots.ListQuestion;
-import org.gavel.node.catalogue.lots.LoneTitles;
-import org.gavel.node.catalogue.lots.Reading;
+import org.gavel.node.lists.ListQuestion;
+import org.gavel.node.lists.LoneTitles;
+import org.gavel.node.lists.Reading;
 import org.kordamp.ikonli.feather.Feather;
 import org.kordamp.ikonli.javafx.FontIcon;
 

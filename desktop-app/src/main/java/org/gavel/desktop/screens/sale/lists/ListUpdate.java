@@ -5,9 +5,9 @@ import java.util.Optional;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.ledger.LedgerModel;
 import org.gavel.desktop.screens.sale.SaleModel;
-import org.gavel.node.catalogue.lots.LotList;
-import org.gavel.node.catalogue.merge.MergePlan;
 import org.gavel.node.client.prompts.Assessment;
+import org.gavel.node.lists.LotList;
+import org.gavel.node.lists.merge.MergePlan;
 import org.gavel.protocol.auction.SaleWord;
 
 /** Decides whether the plan that a clerk has reviewed may still be sent to a running sale. It uses no controls. */

@@ -20,8 +20,8 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.Visibility;
-import org.gavel.node.catalogue.merge.LotChange;
-import org.gavel.node.catalogue.merge.MergePlan;
+import org.gavel.node.lists.merge.LotChange;
+import org.gavel.node.lists.merge.MergePlan;
 import org.gavel.protocol.auction.Pricing;
 import org.gavel.protocol.auction.SaleWord;
 

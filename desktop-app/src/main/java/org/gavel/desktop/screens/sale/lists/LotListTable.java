@@ -11,7 +11,7 @@ import javafx.scene.control.TableColumn;
 import javafx.scene.control.TableView;
 import org.gavel.desktop.ui.FittingColumns;
 import org.gavel.desktop.ui.Ids;
-import org.gavel.node.catalogue.lots.Lot;
+import org.gavel.node.lists.Lot;
 
 /** Shows the lots of a list as Gavel has read them. No amount is cut, because this is where it gets checked. */
 final class LotListTable extends TableView<Lot> {

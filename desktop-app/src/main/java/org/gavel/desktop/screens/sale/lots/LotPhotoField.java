@@ -15,11 +15,11 @@ import org.gavel.desktop.ui.Desk;
 import org.gavel.desktop.ui.FileChoice;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Labels;
-import org.gavel.node.catalogue.pictures.PictureException;
-import org.gavel.node.catalogue.pictures.PicturePublisher;
-import org.gavel.node.catalogue.pictures.PictureReport;
-import org.gavel.node.catalogue.pictures.PictureScaler;
-import org.gavel.node.catalogue.pictures.PictureSize;
+import org.gavel.node.pictures.PictureException;
+import org.gavel.node.pictures.PicturePublisher;
+import org.gavel.node.pictures.PictureReport;
+import org.gavel.node.pictures.PictureScaler;
+import org.gavel.node.pictures.PictureSize;
 import org.gavel.protocol.client.RefusedException;
 
 /** Shows a lot's photo in the {@link LotEditor}, and remembers another choice until the lot is saved. */

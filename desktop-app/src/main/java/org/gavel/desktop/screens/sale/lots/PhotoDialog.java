@@ -10,7 +10,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.ReadingOrder;
-import org.gavel.node.catalogue.pictures.PictureSize;
+import org.gavel.node.pictures.PictureSize;
 
 /** Shows a lot's photo at a size that fills most of the window. */
 final class PhotoDialog {

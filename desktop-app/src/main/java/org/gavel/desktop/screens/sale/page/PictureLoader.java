@@ -17,10 +17,10 @@ import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.Notice;
 import org.gavel.desktop.ui.Overlay;
 import org.gavel.desktop.ui.Visibility;
-import org.gavel.node.catalogue.pictures.PictureFolder;
-import org.gavel.node.catalogue.pictures.PicturePublisher;
-import org.gavel.node.catalogue.pictures.PictureReport;
 import org.gavel.node.client.Waiting;
+import org.gavel.node.pictures.PictureFolder;
+import org.gavel.node.pictures.PicturePublisher;
+import org.gavel.node.pictures.PictureReport;
 import org.gavel.protocol.auction.SaleWord;
 
 /** Loads one folder of pictures, and publishes them to phones if a node serves them and the user is a clerk. */

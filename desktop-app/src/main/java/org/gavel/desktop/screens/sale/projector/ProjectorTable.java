@@ -22,7 +22,7 @@ import org.gavel.desktop.screens.bidform.Photo;
 import org.gavel.desktop.ui.Labels;
 import org.gavel.desktop.ui.ReadingOrder;
 import org.gavel.desktop.ui.Visibility;
-import org.gavel.node.catalogue.pictures.PictureSize;
+import org.gavel.node.pictures.PictureSize;
 import org.gavel.protocol.client.LotInfo;
 
 /** Draws a {@link ProjectorPage}, with a photo for each lot, and marks a lot for a moment when its price changes. */

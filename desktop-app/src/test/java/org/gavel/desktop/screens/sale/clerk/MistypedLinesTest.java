@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Random;
 import org.gavel.desktop.testing.SampleSale;
-import org.gavel.node.text.ClerkInput;
+import org.gavel.node.clerk.ClerkInput;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.client.SaleInfo;

@@ -8,7 +8,7 @@ import java.util.Locale;
 import org.gavel.desktop.model.items.MoneyFormat;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.testing.SampleSale;
-import org.gavel.node.catalogue.lots.TypedCells;
+import org.gavel.node.lists.TypedCells;
 import org.gavel.protocol.auction.SaleWord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -8,10 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import org.gavel.node.catalogue.lots.ListQuestion;
-import org.gavel.node.catalogue.lots.LoneTitles;
-import org.gavel.node.catalogue.lots.Lot;
-import org.gavel.node.catalogue.lots.Meaning;
+import org.gavel.node.lists.ListQuestion;
+import org.gavel.node.lists.LoneTitles;
+import org.gavel.node.lists.Lot;
+import org.gavel.node.lists.Meaning;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import org.gavel.desktop.screens.sale.SaleModel;
 import org.gavel.desktop.testing.SampleSale;
-import org.gavel.node.catalogue.lots.Lot;
-import org.gavel.node.catalogue.lots.LotList;
-import org.gavel.node.catalogue.lots.Reading;
+import org.gavel.node.lists.Lot;
+import org.gavel.node.lists.LotList;
+import org.gavel.node.lists.Reading;
 import org.gavel.protocol.auction.LotTexts;
 import org.junit.jupiter.api.Test;
 

@@ -1,0 +1,2 @@
+/** Holds what the demo and the benchmark share. */
+package org.gavel.node.tools;

@@ -1,7 +1,0 @@
-package org.gavel.node.catalogue.lots;
-
-/** Says what the rows are that have nothing but a title, and so may be lots or headings. */
-public enum LoneTitles {
-    LOTS,
-    HEADINGS
-}

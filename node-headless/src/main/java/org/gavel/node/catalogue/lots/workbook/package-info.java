@@ -1,2 +1,0 @@
-/** Reads workbooks as a spreadsheet program shows them, in bounded time and memory. */
-package org.gavel.node.catalogue.lots.workbook;
