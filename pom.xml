@@ -39,15 +39,17 @@
     <gavel.forkTimeoutSeconds>3600</gavel.forkTimeoutSeconds>
     <!-- Tests and the programs that they start get this folder in place of the user's home. -->
     <gavel.testHome>${project.build.directory}/home</gavel.testHome>
+    <!-- The project's folder, as seen from a module. It is relative, because an absolute path may hold a comma. -->
+    <gavel.top>../..</gavel.top>
     <!-- Each of these lists a module's fixtures and those that they need. A module compiles gavel.fixtures with its tests. -->
-    <gavel.stackFixtures>${maven.multiModuleProjectDirectory}/shared-protocol/stack/src/fixtures/java</gavel.stackFixtures>
-    <gavel.auctionFixtures>${gavel.stackFixtures},${maven.multiModuleProjectDirectory}/shared-protocol/auction/src/fixtures/java</gavel.auctionFixtures>
-    <gavel.clientFixtures>${gavel.auctionFixtures},${maven.multiModuleProjectDirectory}/shared-protocol/client/src/fixtures/java</gavel.clientFixtures>
-    <gavel.filesFixtures>${gavel.clientFixtures},${maven.multiModuleProjectDirectory}/node-headless/files/src/fixtures/java</gavel.filesFixtures>
-    <gavel.serverFixtures>${gavel.filesFixtures},${maven.multiModuleProjectDirectory}/node-headless/server/src/fixtures/java</gavel.serverFixtures>
+    <gavel.stackFixtures>${gavel.top}/shared-protocol/stack/src/fixtures/java</gavel.stackFixtures>
+    <gavel.auctionFixtures>${gavel.stackFixtures},${gavel.top}/shared-protocol/auction/src/fixtures/java</gavel.auctionFixtures>
+    <gavel.clientFixtures>${gavel.auctionFixtures},${gavel.top}/shared-protocol/client/src/fixtures/java</gavel.clientFixtures>
+    <gavel.filesFixtures>${gavel.clientFixtures},${gavel.top}/node-headless/files/src/fixtures/java</gavel.filesFixtures>
+    <gavel.serverFixtures>${gavel.filesFixtures},${gavel.top}/node-headless/server/src/fixtures/java</gavel.serverFixtures>
     <gavel.fixtures>${gavel.clientFixtures}</gavel.fixtures>
     <!-- The simulator's build and the campaign's tests use this code, and no jar has it. -->
-    <gavel.patchCompiler>${maven.multiModuleProjectDirectory}/node-headless/simulator/src/build/java</gavel.patchCompiler>
+    <gavel.patchCompiler>${gavel.top}/node-headless/simulator/src/build/java</gavel.patchCompiler>
 
     <!-- The two runnable jars carry their libraries' licences here, and the packages copy them. -->
     <licences.folder>${project.build.outputDirectory}/META-INF/licences</licences.folder>

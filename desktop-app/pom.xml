@@ -9,6 +9,7 @@
 
   <properties>
     <licences.skip>false</licences.skip>
+    <gavel.top>..</gavel.top>
     <!-- The tests draw into memory, and their robot does not slow down for spectators, unless the profile 'watch' is active. -->
     <gavel.display>-Dglass.platform=Monocle -Dmonocle.platform=Headless -Dheadless.geometry=1920x1200-32 -Dprism.text=t2k -Djava.awt.headless=true -Dtestfx.headless=true -Dtestfx.robot.write_sleep=0 -Dtestfx.robot.move_max_count=1</gavel.display>
     <!-- On the class path, for the machine that builds: natives of one system's two processors share their file names. The jar also has every kind in a folder of its own. -->

@@ -136,7 +136,8 @@ class OwnedNamesTest {
         submit(host, links, auctioneer, group, anna.uid(), AuctionCommand.bid(500_000, ""));
         submit(host, links, auctioneer, group, mallory.uid(), Attendance.join("Bert"));
 
-        assertThat(heard).hasSize(2).allSatisfy(one -> assertThat(((AuctionMessage.Detached) one).code())
+        assertThat(heard).hasSize(2).allSatisfy(one -> assertThat(
+                        ((AuctionMessage.Detached) one).code().word())
                 .isEqualTo("refused"));
         assertThat(auctioneer.inside().auctionGroup().committedIndex()).isEqualTo(entries);
     }

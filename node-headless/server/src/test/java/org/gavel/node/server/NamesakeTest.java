@@ -150,7 +150,7 @@ class NamesakeTest {
         SimulatedHost host = cluster.net.newHost("client");
         NodeRef client = new NodeRef(new Uid(0xC11E), host.wallClockMs(), host.address(), "client", ProcessIdentity.UNKNOWN);
         host.start(new LinkLayer(host, client, SimulatedCluster.NAME,
-            (from, address, group, message) -> codes.add(((AuctionMessage.Detached) message).code())));
+            (from, address, group, message) -> codes.add(((AuctionMessage.Detached) message).code().word())));
         return client;
     }
 

@@ -15,6 +15,7 @@ import org.gavel.protocol.client.BidResult;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
+import org.gavel.protocol.messages.AuctioneerState;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -155,7 +156,7 @@ class StaleWordsTest {
         cluster.run(5_000);
         List<SimulatedHost> two = cluster.followers(LAMP).subList(0, 2).stream().map(f -> f.host).toList();
         cluster.net.partition(two, cluster.alive().stream().map(n -> n.host).filter(h -> !two.contains(h)).toList());
-        cluster.await("reported as paused", () -> "paused".equals(cluster.inm().node.auctionManager().reports().newest(LAMP).state()), 20_000);
+        cluster.await("reported as paused", () -> cluster.inm().node.auctionManager().reports().newest(LAMP).state() == AuctioneerState.PAUSED, 20_000);
         cluster.net.heal();
         assertThat(cluster.bid(mika, LAMP, 50_000).accepted()).isTrue();
 

@@ -22,6 +22,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.membership.ViewPayload;
+import org.gavel.protocol.messages.AuctioneerState;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -64,7 +65,7 @@ class StartTest {
     void shouldNotReleaseWhatALivingActiveSells() {
         cluster.start(6).settle();
         cluster.startAuction(cluster.bidder("sela"), "lamp", 600_000);
-        cluster.await("the active reports that it runs", () -> "running".equals(cluster.inm().node.auctionManager().reports().newest("lamp-1").state()), 10_000);
+        cluster.await("the active reports that it runs", () -> cluster.inm().node.auctionManager().reports().newest("lamp-1").state() == AuctioneerState.RUNNING, 10_000);
         assertThat(cluster.refusal(cluster.bidder("olga").client.release("lamp"))).startsWith("item 'lamp' is being auctioned: lamp-1 is running on ")
             .endsWith("; wait until it ends, or stop its nodes first");
         assertThat(cluster.auction("lamp-1").stage()).isEqualTo(AuctionStage.RUNNING);

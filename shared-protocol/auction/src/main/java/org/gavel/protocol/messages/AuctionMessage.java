@@ -89,12 +89,12 @@ public sealed interface AuctionMessage extends Message.OfApplication {
 
         @Override
         public Message refusal(String sentence) {
-            return new Reply(requestId, "refused", sentence);
+            return new Reply(requestId, ReplyCode.REFUSED, sentence);
         }
     }
 
-    /** {@code code}: ok, refused, not-inm, read-only, undecided (it may yet take effect). {@code body}: JSON on ok, else a sentence. */
-    record Reply(long requestId, String code, String body) implements AuctionMessage { }
+    /** {@code body}: JSON on ok, else a sentence. */
+    record Reply(long requestId, ReplyCode code, String body) implements AuctionMessage { }
 
     /** The compressed body of a successful {@code list} or {@code status}. Its sender is a manager with a quorum and many watchers, and wants the next one without a lookup. */
     record CrowdReply(long requestId, byte[] bytes) implements AuctionMessage, Carrier {
@@ -110,6 +110,6 @@ public sealed interface AuctionMessage extends Message.OfApplication {
      */
     record Attached(String auctionId, NodeRef active, long nextIndex, String snapshot) implements AuctionMessage { }
 
-    /** {@code code}: not-active, unknown, finished (with the result as JSON in {@code body}), refused. */
-    record Detached(String auctionId, String code, String body) implements AuctionMessage { }
+    /** The body is a sentence, or the result as JSON if the auction has finished. */
+    record Detached(String auctionId, DetachReason code, String body) implements AuctionMessage { }
 }

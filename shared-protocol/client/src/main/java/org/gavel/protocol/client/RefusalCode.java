@@ -1,5 +1,6 @@
 package org.gavel.protocol.client;
 
+import org.gavel.protocol.messages.ReplyCode;
 import org.gavel.protocol.wire.Worded;
 
 /** Tells programs why a request was refused, where they may want to react in their own way. */
@@ -15,5 +16,10 @@ public enum RefusalCode implements Worded {
     /** The cluster holds as many results as it can. Further auctions need a new cluster. */
     LIMIT_REACHED,
     /** An amount names another currency than the one in which it would count. */
-    WRONG_CURRENCY
+    WRONG_CURRENCY;
+
+    /** Returns the code of the reply that carries this refusal. */
+    public ReplyCode replyCode() {
+        return Worded.findOr(ReplyCode.class, word(), ReplyCode.REFUSED);
+    }
 }

@@ -10,6 +10,7 @@ import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.DetachReason;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -126,7 +127,9 @@ class AttachmentTest {
         inHouse(() -> first.participants
                 .values()
                 .forEach(p -> first.links.send(
-                        p, FakeHouse.GROUP, new AuctionMessage.Detached(FakeHouse.AUCTION, "not-active", ""))));
+                        p,
+                        FakeHouse.GROUP,
+                        new AuctionMessage.Detached(FakeHouse.AUCTION, DetachReason.NOT_AUCTIONEER, ""))));
         network.run(3_000);
         long before = lookups(first);
         network.run(10_000);

@@ -20,7 +20,9 @@ import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.DetachReason;
 import org.gavel.protocol.messages.LookupState;
+import org.gavel.protocol.messages.ReplyCode;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.protocol.wire.Message;
 
@@ -113,7 +115,7 @@ final class FakeHouse {
         boolean beats = true;
         /** So many entries at the end of the log have passed it by: it was deposed and does not know. */
         int unaware;
-        String replyCode = "ok";
+        ReplyCode replyCode = ReplyCode.OK;
         String replyBody = "{}";
         boolean repliesToRequests = true;
 
@@ -158,7 +160,7 @@ final class FakeHouse {
             switch (message.type()) {
                 case APPLICATION -> onAuctionMessage(client, (AuctionMessage) message);
                 case SUBMIT -> onSubmit(client, (Message.Submit) message);
-                case FAULT -> links.send(client, 0, new Message.FaultReply(((Message.Fault) message).requestId(), replyCode.equals("ok"), replyBody));
+                case FAULT -> links.send(client, 0, new Message.FaultReply(((Message.Fault) message).requestId(), replyCode == ReplyCode.OK, replyBody));
                 default -> { }
             }
         }
@@ -195,12 +197,12 @@ final class FakeHouse {
 
         private void onAttach(NodeRef client, AuctionMessage.Attach attach) {
             if (refusal != null) {
-                links.send(client, group, new AuctionMessage.Detached(AUCTION, "refused", refusal));
+                links.send(client, group, new AuctionMessage.Detached(AUCTION, DetachReason.REFUSED, refusal));
                 return;
             }
             if (!leads) {
                 boolean finished = auctionState == LookupState.FINISHED;
-                links.send(client, group, new AuctionMessage.Detached(AUCTION, finished ? "finished" : "not-active", finished ? outcomes.get(outcomes.size() - 1) : ""));
+                links.send(client, group, new AuctionMessage.Detached(AUCTION, finished ? DetachReason.FINISHED : DetachReason.NOT_AUCTIONEER, finished ? outcomes.get(outcomes.size() - 1) : ""));
                 return;
             }
             int known = log.size() - unaware;
@@ -218,7 +220,7 @@ final class FakeHouse {
             Uid session = new Uid(submit.session());
             long last = lastSequence.getOrDefault(session, 0L);
             if (!leads) {
-                links.send(client, group, new AuctionMessage.Detached(AUCTION, "not-active", ""));
+                links.send(client, group, new AuctionMessage.Detached(AUCTION, DetachReason.NOT_AUCTIONEER, ""));
             } else if (lacksTheFirst) {
                 submits++;
                 links.send(client, group, new Message.ResendFrom(submit.session(), submit.lowestUnanswered()));

@@ -22,6 +22,7 @@ import org.gavel.protocol.link.LinkLayer;
 import org.gavel.protocol.link.LinkListener;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.messages.LookupState;
+import org.gavel.protocol.messages.ReplyCode;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -139,7 +140,7 @@ class RecoveryTrafficTest implements LinkListener {
                     group,
                     new AuctionMessage.Reply(
                             request.requestId(),
-                            "ok",
+                            ReplyCode.OK,
                             new Gson().toJson(request.kind().equals("status") ? status() : pageOfPausedSales())));
         }
     }

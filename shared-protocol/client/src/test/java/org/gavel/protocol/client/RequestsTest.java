@@ -6,6 +6,7 @@ import java.util.List;
 import org.gavel.protocol.host.simulation.SimulatedNetwork;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.ReplyCode;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -97,12 +98,12 @@ class RequestsTest {
     @Test
     void shouldAskAgainWhenTheAskedOneIsNotTheManager() {
         FakeHouse.Node node = house.node("amber").manages();
-        node.replyCode = "not-inm";
+        node.replyCode = ReplyCode.NOT_MANAGER;
         TestClient client = new TestClient(network, "mika");
         var answer = client.call(AuctionClient::list);
         network.run(300);
         assertThat(answer).isNotDone();
-        node.replyCode = "ok";
+        node.replyCode = ReplyCode.OK;
         node.replyBody = "{\"items\":[],\"auctions\":[]}";
         assertThat(client.get(answer).items()).isEmpty();
     }
@@ -110,7 +111,7 @@ class RequestsTest {
     @Test
     void shouldNotAskAManagerThatHandsOverAsFastAsTheNetworkGoes() {
         FakeHouse.Node node = house.node("amber").manages();
-        node.replyCode = "not-inm"; // as one that drains does, up to 2 s
+        node.replyCode = ReplyCode.NOT_MANAGER; // as one that drains does, up to 2 s
         TestClient client = new TestClient(network, "mika");
         client.call(c -> c.start(StartRequest.of("lamp", 60_000)));
         network.run(2_000);
@@ -121,7 +122,7 @@ class RequestsTest {
     @Test
     void shouldShareOneLookupAmongAllRequestsThatWaitForAManager() {
         FakeHouse.Node node = house.node("amber").manages();
-        node.replyCode = "not-inm";
+        node.replyCode = ReplyCode.NOT_MANAGER;
         TestClient client = new TestClient(network, "mika");
         for (int i = 0; i < 30; i++) {
             client.call(c -> c.start(StartRequest.of("lamp", 60_000)));
@@ -136,7 +137,7 @@ class RequestsTest {
     @Test
     void shouldFailWithTheReasonWhenTheManagerRefuses() {
         FakeHouse.Node node = house.node("amber").manages();
-        node.replyCode = "refused";
+        node.replyCode = ReplyCode.REFUSED;
         node.replyBody = "there is no item 'lmap'";
         TestClient client = new TestClient(network, "mika");
         Throwable failure = client.failure(client.call(c -> c.start(StartRequest.of("lmap", 60_000))));

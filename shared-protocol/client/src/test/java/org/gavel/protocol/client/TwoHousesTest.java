@@ -8,6 +8,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.messages.LookupState;
+import org.gavel.protocol.messages.ReplyCode;
 import org.gavel.protocol.wire.Message;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Test;
@@ -88,7 +89,7 @@ class TwoHousesTest {
     void shouldNotCallAStartRefusedThatItsOwnHouseMayHaveTaken() {
         mika.get(mika.call(AuctionClient::list));
         FakeHouse.Node stranger = another.node("zinc").manages().leads();
-        stranger.replyCode = "refused";
+        stranger.replyCode = ReplyCode.REFUSED;
         stranger.replyBody = "too few nodes";
         first.repliesToRequests = false;
         var start = mika.call(c -> c.start(StartRequest.of("lamp", 60_000)));

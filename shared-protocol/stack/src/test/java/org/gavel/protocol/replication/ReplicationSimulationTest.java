@@ -65,7 +65,7 @@ class ReplicationSimulationTest {
             try {
                 run.run(seed);
             } catch (AssertionError | IllegalStateException e) {
-                throw new AssertionError("replay: mvn -pl node-headless/program -am test -Dtest=ReplicationSimulationTest#" + test + " -Dgavel.runs=1 -Dgavel.seed="
+                throw new AssertionError("replay: mvn -pl shared-protocol/stack test -Dtest=ReplicationSimulationTest#" + test + " -Dgavel.runs=1 -Dgavel.seed="
                         + seed, e);
             }
         }

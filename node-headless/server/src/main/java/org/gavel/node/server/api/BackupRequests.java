@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
-import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.node.server.manager.StaffQueries;
 import org.gavel.node.server.state.RingState;
 import org.gavel.node.server.state.directory.DirectoryState;
@@ -21,6 +20,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.membership.Membership;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.ReplyCode;
 import org.gavel.protocol.replication.ReplicatedGroup;
 
 /** Gives an event's staff the state of the groups that this node leads, for a backup (rules.md). */

@@ -10,17 +10,18 @@ import org.gavel.node.server.catalogue.Author;
 import org.gavel.node.server.catalogue.Catalogue;
 import org.gavel.node.server.catalogue.CatalogueException;
 import org.gavel.node.server.manager.Founding;
-import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.node.server.state.ClusterCurrency;
 import org.gavel.protocol.auction.Item;
 import org.gavel.protocol.client.ItemEdit;
 import org.gavel.protocol.client.NewItem;
+import org.gavel.protocol.client.RefusalCode;
 import org.gavel.protocol.client.requests.ItemCalls;
 import org.gavel.protocol.client.requests.UnknownId;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.ReplyCode;
 import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.wire.JsonFields;
 import org.gavel.protocol.wire.MalformedException;
@@ -53,7 +54,7 @@ final class ItemRequests {
                     reply(client, request, ReplyCode.OK, result == null ? "{}" : GSON.toJson(result));
                 } else {
                     CatalogueException cause = CatalogueException.of(failure);
-                    ReplyCode code = cause.code().map(ReplyCode::of).orElse(ReplyCode.UNDECIDED);
+                    ReplyCode code = cause.code().map(RefusalCode::replyCode).orElse(ReplyCode.UNDECIDED);
                     reply(client, request, code, cause.getMessage());
                 }
             });

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
-import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.node.server.state.directory.DirectoryEntry;
 import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.host.BoundedCollections;
@@ -17,7 +16,9 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.DetachReason;
 import org.gavel.protocol.messages.LookupState;
+import org.gavel.protocol.messages.ReplyCode;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.wire.FailureCause;
 
@@ -353,7 +354,7 @@ public final class LookupHandler {
                         group,
                         new AuctionMessage.Detached(
                                 auction.auctionId(),
-                                "finished",
+                                DetachReason.FINISHED,
                                 auction.machine().state().resultJson()));
         return true;
     }

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.gavel.node.server.auction.AuctionGroup;
 import org.gavel.node.server.auction.Auctions;
-import org.gavel.node.server.manager.ReplyCode;
 import org.gavel.node.server.manager.RequestArguments;
 import org.gavel.node.server.manager.StaffQueries;
 import org.gavel.protocol.client.RefusedException;
@@ -17,6 +16,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.ReplyCode;
 import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.monitor.Watchers;
@@ -109,7 +109,7 @@ public final class RequestHandler {
         } catch (IllegalArgumentException e) {
             reply(client, request, ReplyCode.REFUSED, e.getMessage());
         } catch (RefusedException e) {
-            reply(client, request, ReplyCode.of(e.code()), e.getMessage());
+            reply(client, request, e.code().replyCode(), e.getMessage());
         }
     }
 

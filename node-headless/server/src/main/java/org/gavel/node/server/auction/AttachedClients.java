@@ -16,6 +16,7 @@ import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.DetachReason;
 import org.gavel.protocol.monitor.DeliveryReport;
 import org.gavel.protocol.multicast.TotalOrderMulticast;
 import org.gavel.protocol.replication.ReplicatedGroup;

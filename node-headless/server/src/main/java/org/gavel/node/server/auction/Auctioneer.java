@@ -10,6 +10,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.messages.AuctionTraceSource;
+import org.gavel.protocol.messages.DetachReason;
 import org.gavel.protocol.messages.QuorumNotice;
 import org.gavel.protocol.monitor.DeliveryReport;
 import org.gavel.protocol.replication.LazyOutcome;

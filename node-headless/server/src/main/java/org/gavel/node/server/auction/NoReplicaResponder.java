@@ -8,6 +8,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.DetachReason;
 import org.gavel.protocol.wire.Message;
 
 /**

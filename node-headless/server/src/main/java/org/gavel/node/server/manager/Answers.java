@@ -10,6 +10,7 @@ import org.gavel.protocol.context.NodeContext;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.messages.ReplyCode;
 
 /**
  * The INM's answers to what changes something: what the ring's log says, a refusal included. A client whose answer was lost asks again under the same request id, perhaps
@@ -46,7 +47,7 @@ final class Answers {
     /** Says what the log says of this request; false if that is nothing. The refusal of a ring that cannot sell yet is not the last word: another one may. */
     boolean giveDecided(NodeRef client, long requestId) {
         Optional<RingOutcome> decided = ring.state().answerTo(name(requestId));
-        ReplyCode refused = ring.state().founded() ? ReplyCode.of(ring.state().refusalCodeOf(name(requestId))) : ReplyCode.UNFOUNDED;
+        ReplyCode refused = ring.state().founded() ? ring.state().refusalCodeOf(name(requestId)).replyCode() : ReplyCode.UNFOUNDED;
         int entry = ring.state().event().ledger().numberOf(name(requestId));
         String done = entry == 0 ? "{}" : "{\"entry\":" + entry + "}";
         decided.ifPresent(o -> give(client, requestId, o.accepted() ? ReplyCode.OK : refused, o.accepted() ? done : o.reason()));

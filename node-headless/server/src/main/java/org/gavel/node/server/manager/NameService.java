@@ -13,6 +13,7 @@ import org.gavel.protocol.identity.NodeNames;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.membership.RingGroup;
+import org.gavel.protocol.messages.ReplyCode;
 import org.gavel.protocol.ring.RingView;
 import org.gavel.protocol.text.Names;
 

@@ -14,6 +14,7 @@ import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.ReplyCode;
 
 /**
  * Continues an auction from one replica after a permanent loss of quorum (protocol.md section 9). The ring records that

@@ -2,6 +2,7 @@ package org.gavel.node.server.manager;
 
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.ReplyCode;
 import org.gavel.protocol.messages.RequestKind;
 
 /** Passes each request that changes the ring's state to the manager's service for it. */

@@ -24,6 +24,7 @@ import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
 import org.gavel.protocol.messages.AuctionTraceSource;
 import org.gavel.protocol.messages.AuctioneerState;
+import org.gavel.protocol.messages.ReplyCode;
 import org.gavel.protocol.monitor.AuctionTraceKind;
 import org.gavel.protocol.trace.StepTrace;
 import org.gavel.protocol.wire.Acceptor;

@@ -19,6 +19,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.membership.RingGroup;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.ReplyCode;
 import org.gavel.protocol.ring.Member;
 import org.gavel.protocol.text.Names;
 import org.gavel.protocol.web.GuestContact;

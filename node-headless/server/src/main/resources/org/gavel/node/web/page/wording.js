@@ -141,7 +141,7 @@ export function status(lot, leftMs, standing) {
 }
 
 /**
- * Returns the reasons to ask before a bid, as org.gavel.node.client.BidConfirmation does.
+ * Returns the reasons to ask before a bid, as BidConfirmation.java does.
  * @param {Lot} lot
  * @param {number} cents
  * @param {boolean} raisesOwnBid

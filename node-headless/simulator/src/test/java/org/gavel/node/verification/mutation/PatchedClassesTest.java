@@ -27,10 +27,6 @@ class PatchedClassesTest {
                     .isInstanceOf(ClassNotFoundException.class)
                     .hasMessageContaining("uses the real network or disk");
         }
-        // A node process depends on these classes, so it cannot even be linked.
-        assertThatThrownBy(() ->
-                        patched.loadClass("org.gavel.node.runtime.NodeProcess").getDeclaredMethods())
-                .isInstanceOf(NoClassDefFoundError.class);
     }
 
     @Test

@@ -21,6 +21,7 @@ import org.gavel.protocol.identity.Address;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.ReplyCode;
 import org.gavel.protocol.messages.RequestKind;
 
 /** Asks every node of an event about its own copy. A broadcast finds those that no ring lists. */
@@ -75,7 +76,7 @@ public final class CensusCalls {
 
     public void onReply(AuctionMessage.Reply reply) {
         Round round = rounds.get(reply.requestId());
-        if (round != null && reply.code().equals("ok")) {
+        if (round != null && reply.code() == ReplyCode.OK) {
             round.add(ReplyJson.read(reply.body(), CopyStatus.class));
         }
     }

@@ -44,8 +44,8 @@ public final class DirectCalls {
         CompletableFuture<String> answer = awaited.get(reply.requestId());
         if (answer != null) {
             switch (reply.code()) {
-                case "ok" -> answer.complete(reply.body());
-                case "refused" -> answer.completeExceptionally(new RefusedException(reply.body()));
+                case OK -> answer.complete(reply.body());
+                case REFUSED -> answer.completeExceptionally(new RefusedException(reply.body()));
                 default -> answer.completeExceptionally(new NoAnswerException(reply.body()));
             }
         }

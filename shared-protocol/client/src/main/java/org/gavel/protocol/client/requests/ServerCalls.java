@@ -19,6 +19,7 @@ import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.PeerId;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.protocol.messages.ReplyCode;
 import org.gavel.protocol.messages.RequestKind;
 import org.gavel.protocol.wire.ClusterListing;
 import org.gavel.protocol.wire.Compression;
@@ -321,7 +322,7 @@ public final class ServerCalls {
     /** Handles a compressed reply. If it cannot be read, the request is repeated as after silence. */
     public void onCrowdReply(PeerId from, AuctionMessage.CrowdReply reply) {
         try {
-            onReply(from, new AuctionMessage.Reply(reply.requestId(), "ok", Compression.expand(reply.bytes())));
+            onReply(from, new AuctionMessage.Reply(reply.requestId(), ReplyCode.OK, Compression.expand(reply.bytes())));
         } catch (MalformedException e) {
             return;
         }
@@ -336,7 +337,7 @@ public final class ServerCalls {
 
     public void onReply(PeerId from, AuctionMessage.Reply reply) {
         compatibleAtMs = host.nowMs();
-        lacksManager |= reply.code().equals("no-manager");
+        lacksManager |= reply.code() == ReplyCode.NO_MANAGER;
         Call call = calls.get(reply.requestId());
         if (call == null) {
             return;
@@ -347,9 +348,9 @@ public final class ServerCalls {
         if (call.kind.isPolledByApps()) {
             crowdedManager = null;
         }
-        call.formingReason = reply.code().equals("forming") ? reply.body() : null;
+        call.formingReason = reply.code() == ReplyCode.FORMING ? reply.body() : null;
         switch (reply.code()) {
-            case "ok" -> {
+            case OK -> {
                 answeredBy = from;
                 answeredAtMs = host.nowMs();
                 if (withoutQuorum == 0 && awaitedInm != null && awaitedInm.peer().equals(from)) {
@@ -357,12 +358,12 @@ public final class ServerCalls {
                 }
                 finish(call, reply.body(), null);
             }
-            case "not-inm" -> onTurnedAway(call);
-            case "read-only" -> onReadOnly(call, reply.body());
-            case "forming" -> onForming(call, from);
-            case "unfounded" -> onRefusedByYoungRing(call, from, reply.body());
-            case "undecided" -> onUndecided(call, reply.body());
-            default -> onRefused(call, from, Worded.findOr(RefusalCode.class, reply.code(), RefusalCode.OTHER), reply.body());
+            case NOT_MANAGER -> onTurnedAway(call);
+            case READ_ONLY -> onReadOnly(call, reply.body());
+            case FORMING -> onForming(call, from);
+            case UNFOUNDED -> onRefusedByYoungRing(call, from, reply.body());
+            case UNDECIDED -> onUndecided(call, reply.body());
+            default -> onRefused(call, from, Worded.findOr(RefusalCode.class, reply.code().word(), RefusalCode.OTHER), reply.body());
         }
     }
 

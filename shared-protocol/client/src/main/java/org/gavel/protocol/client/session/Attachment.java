@@ -261,7 +261,7 @@ public final class Attachment {
     }
 
     /** Said by somebody who should know. Once we have followed the auction, we know better and go on looking, for a while. */
-    void onUnknown() {
+    private void onUnknown() {
         if (owner.nextIndex() == 0) {
             if (++unknowns >= NEVER_KNOWN_MAX) {
                 owner.onFailed(UnknownId.AUCTION.refusal(auctionId, "'list' shows the running auctions"));

@@ -329,14 +329,13 @@ public final class AuctionSession implements Attachment.Owner, OrderedReceiver.S
             return;
         }
         switch (detached.code()) {
-            case "finished" -> { // the group is gone; the INM, or a former member, answers with the stored result
+            case FINISHED -> { // the group is gone; the INM, or a former member, answers with the stored result
                 news.onResult(ReportedOutcome.of(detached.body()));
                 observer.onResult(ReportedOutcome.of(detached.body()));
                 end(null);
             }
-            case "refused" -> end(new RefusedException(detached.body()));
-            case "unknown" -> attachment.onUnknown();
-            case "cut" -> rejoin(); // it had given this client up, and serves it again once asked
+            case REFUSED -> end(new RefusedException(detached.body()));
+            case DROPPED -> rejoin(); // it had given this client up, and serves it again once asked
             default -> attachment.onTurnedAway();
         }
     }

@@ -1,24 +1,26 @@
-package org.gavel.node.server.manager;
+package org.gavel.protocol.messages;
 
-import org.gavel.protocol.client.RefusalCode;
-import org.gavel.protocol.messages.AuctionMessage;
+import com.google.gson.annotations.JsonAdapter;
+import org.gavel.protocol.wire.FallbackJson;
+import org.gavel.protocol.wire.WordedWithFallback;
 
 /** The outcome of a client's request, as a {@link AuctionMessage.Reply} carries it. */
-public enum ReplyCode {
+@JsonAdapter(FallbackJson.class)
+public enum ReplyCode implements WordedWithFallback {
     /** The request succeeded. The body is JSON; with every other code it is a sentence. */
     OK("ok"),
     /** The request was rejected permanently. */
     REFUSED("refused"),
     /** The same, because too few nodes are idle. */
-    NO_IDLE_NODES(RefusalCode.NO_IDLE_NODES.word()),
+    NO_IDLE_NODES("no_idle_nodes"),
     /** The same, because the auction is unknown. */
-    NO_SUCH_AUCTION(RefusalCode.NO_SUCH_AUCTION.word()),
+    NO_SUCH_AUCTION("no_such_auction"),
     /** The same, because the item is unknown. */
-    NO_SUCH_ITEM(RefusalCode.NO_SUCH_ITEM.word()),
+    NO_SUCH_ITEM("no_such_item"),
     /** The same, because the ring can keep no more results. */
-    LIMIT_REACHED(RefusalCode.LIMIT_REACHED.word()),
+    LIMIT_REACHED("limit_reached"),
     /** The same, because an amount is in another currency. */
-    WRONG_CURRENCY(RefusalCode.WRONG_CURRENCY.word()),
+    WRONG_CURRENCY("wrong_currency"),
     /** This node cannot answer as the manager at the moment, so the client should ask again. */
     NOT_MANAGER("not-inm"),
     /** A member tells a searching client that it knows no manager, so that the client waits for the election. */
@@ -32,26 +34,24 @@ public enum ReplyCode {
     /** The request may still take effect. */
     UNDECIDED("undecided");
 
-    private final String wireName;
+    private final String word;
 
-    ReplyCode(String wireName) {
-        this.wireName = wireName;
+    ReplyCode(String word) {
+        this.word = word;
     }
 
-    /** Returns the code of the reply that carries this refusal. */
-    public static ReplyCode of(RefusalCode refusal) {
-        return switch (refusal) {
-            case NO_IDLE_NODES -> NO_IDLE_NODES;
-            case NO_SUCH_AUCTION -> NO_SUCH_AUCTION;
-            case NO_SUCH_ITEM -> NO_SUCH_ITEM;
-            case LIMIT_REACHED -> LIMIT_REACHED;
-            case WRONG_CURRENCY -> WRONG_CURRENCY;
-            case OTHER -> REFUSED;
-        };
+    @Override
+    public String word() {
+        return word;
+    }
+
+    @Override
+    public ReplyCode fallback() {
+        return REFUSED;
     }
 
     /** Builds a reply with this code. */
     public AuctionMessage.Reply reply(long requestId, String body) {
-        return new AuctionMessage.Reply(requestId, wireName, body);
+        return new AuctionMessage.Reply(requestId, this, body);
     }
 }
