@@ -439,9 +439,13 @@
                   </includes>
                 </filter>
                 <filter>
-                  <!-- JNA is used only on Windows. -->
+                  <!-- JNA is used only on Windows and macOS. -->
                   <artifact>net.java.dev.jna:jna</artifact>
-                  <includes><include>**/*.class</include><include>com/sun/jna/win32-*/**</include></includes>
+                  <includes>
+                    <include>**/*.class</include>
+                    <include>com/sun/jna/win32-*/**</include>
+                    <include>com/sun/jna/darwin-*/**</include>
+                  </includes>
                 </filter>
                 <filter>
                   <artifact>org.gavel:node-program</artifact>

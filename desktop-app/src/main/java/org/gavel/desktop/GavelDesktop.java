@@ -15,9 +15,11 @@ import org.gavel.desktop.launch.NoToolkitException;
 import org.gavel.desktop.launch.SecondProcess;
 import org.gavel.desktop.launch.Start;
 import org.gavel.node.options.SharedOptions;
+import org.gavel.node.runtime.cache.Receipt;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.launcher.NodeProgram;
 import org.gavel.node.runtime.launcher.QuickStart;
+import org.gavel.node.system.NativePaths;
 import org.gavel.node.system.SystemText;
 import org.gavel.protocol.web.Computer;
 
@@ -31,7 +33,9 @@ public final class GavelDesktop {
     private GavelDesktop() { }
 
     public static void main(String[] given) {
+        Receipt.accept();
         QuickStart.configure();
+        NativePaths.configure();
         String[] args = JvmLauncher.arguments(given);
         Map<String, String> environment = SystemText.environment();
         Optional<String> unfit = Natives.unsupportedReason().or(() -> Natives.outdatedSystem().filter(why -> parse(args).snapshot == null));

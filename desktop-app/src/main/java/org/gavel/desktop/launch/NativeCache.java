@@ -2,7 +2,9 @@ package org.gavel.desktop.launch;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import org.gavel.node.system.NativePaths;
 import org.gavel.node.system.SystemText;
 
 /**
@@ -19,6 +21,15 @@ public final class NativeCache {
         if (System.getProperty(PROPERTY) == null && !SystemText.home().equals(SystemText.accountHome())) {
             System.setProperty(PROPERTY, SystemText.home() + "/.openjfx/cache/gavel");
         }
+    }
+
+    /**
+     * Returns the option that points JavaFX at this copy's folder, if Java cannot load a library from the home folder.
+     */
+    static List<String> flags(Path copy) {
+        return System.getProperty(PROPERTY) != null || NativePaths.isUsable(SystemText.home())
+                ? List.of()
+                : List.of("-D" + PROPERTY + "=" + copy.getParent());
     }
 
     /** Explains a failed start of the toolkit if neither folder can be written. */

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import javafx.application.Platform;
@@ -13,9 +14,11 @@ import org.gavel.node.files.FileTrouble;
 import org.gavel.node.runtime.cache.CachedCopy;
 import org.gavel.node.runtime.cache.ClassArchives;
 import org.gavel.node.runtime.cache.ClassArchives.Kind;
+import org.gavel.node.runtime.cache.Receipt;
 import org.gavel.node.runtime.cache.ShutdownHooks;
 import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.node.system.NativePaths;
 
 /**
  * Restarts the program in a second JVM and waits for it, because a jar cannot set JVM options but a command line can.
@@ -60,48 +63,59 @@ public final class SecondProcess {
      * @throws IOException if the operating system cannot start it
      */
     public static int run(Class<?> main, List<String> arguments) throws IOException {
-        String classPath = JvmLauncher.current().classPath();
-        Optional<Path> jar = CachedCopy.ownJar(classPath);
+        Optional<Path> jar = CachedCopy.ownJar(JvmLauncher.current().classPath());
         Optional<CachedCopy> cached =
                 jar.flatMap(own -> cached(own, CachedCopy.cacheFolder(CACHE), Natives.platform()));
-        Optional<PrivateCopy> temporary = cached.isPresent() ? Optional.empty() : jar.flatMap(SecondProcess::copy);
         try {
-            if (cached.isPresent()) {
-                return runCached(main, cached.get(), arguments);
-            }
-            List<String> nodeFlags = temporary.isPresent() ? List.of(JvmFlags.PRIVATE_JAR) : List.of();
-            String from = temporary.map(copy -> copy.jar().toString()).orElse(classPath);
-            return start(main, from, List.of(JvmLauncher.forItsNodes(nodeFlags)), arguments)
-                    .waitFor();
+            OptionalInt exitCode = cached.isPresent() ? runCached(main, cached.get(), arguments) : OptionalInt.empty();
+            return exitCode.isPresent() ? exitCode.getAsInt() : runUncached(main, jar, arguments);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return 1;
-        } finally {
-            // The jar may have been replaced by now, and a method reference would load the class that was not used.
-            if (cached.isPresent()) {
-                cached.get().close();
-            } else if (temporary.isPresent()) {
-                temporary.get().close();
-            }
         }
     }
 
-    private static int runCached(Class<?> main, CachedCopy copy, List<String> arguments)
-            throws IOException, InterruptedException {
-        try (ClassArchives archives = new ClassArchives(copy, JvmFlags.given(), Kind.NODE, Kind.WINDOW)) {
+    /** Returns nothing if the second process has certainly not begun. */
+    private static OptionalInt runCached(Class<?> main, CachedCopy copy, List<String> arguments)
+            throws InterruptedException {
+        try (copy;
+                ClassArchives archives = new ClassArchives(copy, JvmFlags.given(), Kind.NODE, Kind.WINDOW);
+                Receipt receipt = new Receipt(copy)) {
             List<String> nodeFlags = new ArrayList<>(archives.flags(Kind.NODE));
             nodeFlags.add(JvmFlags.PRIVATE_JAR);
             List<String> flags = new ArrayList<>(archives.flags(Kind.WINDOW));
-            flags.add(JvmLauncher.forItsNodes(nodeFlags));
-            Process second = start(main, copy.jar().toString(), flags, arguments);
+            flags.add(receipt.flag());
+            Process second = startCopy(main, copy.jar(), flags, nodeFlags, arguments);
             try {
                 copy.keep();
                 archives.makeUntil(second.onExit());
             } catch (IOException e) {
                 // The cache only saves time, and the next start tries again.
             }
+            int exitCode = second.waitFor();
+            return receipt.takeBack(exitCode) ? OptionalInt.empty() : OptionalInt.of(exitCode);
+        } catch (IOException e) {
+            return OptionalInt.empty();
+        }
+    }
+
+    private static int runUncached(Class<?> main, Optional<Path> jar, List<String> arguments)
+            throws IOException, InterruptedException {
+        try (PrivateCopy copy = jar.flatMap(SecondProcess::copy).orElse(null)) {
+            Process second = copy == null
+                    ? start(main, JvmLauncher.current().classPath(), List.of(), arguments)
+                    : startCopy(main, copy.jar(), List.of(), List.of(JvmFlags.PRIVATE_JAR), arguments);
             return second.waitFor();
         }
+    }
+
+    private static Process startCopy(
+            Class<?> main, Path jar, List<String> archiveFlags, List<String> nodeFlags, List<String> arguments)
+            throws IOException {
+        List<String> flags = new ArrayList<>(archiveFlags);
+        flags.add(JvmLauncher.forItsNodes(nodeFlags));
+        flags.addAll(NativeCache.flags(jar));
+        return start(main, jar.toString(), flags, arguments);
     }
 
     /** Opens the jar's copy in the cache, with the platform's native libraries beside it. */
@@ -115,7 +129,7 @@ public final class SecondProcess {
     }
 
     private static Optional<PrivateCopy> copy(Path jar) {
-        Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+        Path temporary = NativePaths.temporary();
         try {
             return Optional.of(PrivateCopy.of(jar, temporary, Natives.platform()));
         } catch (IOException e) {

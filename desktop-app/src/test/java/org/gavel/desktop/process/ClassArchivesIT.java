@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.gavel.testing.DamagedFiles;
 import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,26 @@ class ClassArchivesIT {
             archive.setLength(archive.length() / 2);
         }
         assertThat(processesThatUseAnArchive()).isZero();
+    }
+
+    @Test
+    void shouldStartWithoutTheCacheIfTheSecondProcessFailsBeforeItBegins() throws Exception {
+        assertThat(mistake().lines())
+                .filteredOn(line -> line.contains("nosuch0"))
+                .hasSize(1);
+        DamagedFiles.damageUnnoticed(finished("gavel.jar").orElseThrow());
+
+        assertThat(mistake()).contains("main class", "nosuch0");
+        assertThat(finished("gavel.jar")).isEmpty();
+    }
+
+    /** Returns the output of a short run, whose second process reports a mistake. */
+    private String mistake() throws Exception {
+        String picture = home.resolve("nothing.png").toString();
+        try (WindowProcess window = WindowProcess.start(home, false, "--snapshot", picture, "--bind", "nosuch0")) {
+            assertThat(window.awaitExit()).as(window.output()).isEqualTo(2);
+            return window.output();
+        }
     }
 
     private int processesThatUseAnArchive() throws Exception {

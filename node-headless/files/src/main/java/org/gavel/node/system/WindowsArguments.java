@@ -20,7 +20,7 @@ final class WindowsArguments {
             return args;
         }
         try {
-            return restore(args, commandLine(), Charset.forName(System.getProperty("sun.jnu.encoding")));
+            return restore(args, commandLine(), NativePaths.codePage());
         } catch (LinkageError e) {
             return markLost(args); // A security policy may forbid the native library.
         }

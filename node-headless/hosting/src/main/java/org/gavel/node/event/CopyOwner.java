@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.gavel.node.files.AtomicFile;
 import org.gavel.node.runtime.identity.HostName;
 import org.gavel.protocol.text.PlainText;
@@ -40,9 +41,18 @@ record CopyOwner(String machine, String hostName) {
         AtomicFile.write(file, Json.object("format", FORMAT, "machine", machine, "hostName", hostName) + "\n");
     }
 
-    /** Returns true if both machines are known, and differ. */
-    boolean isAnotherThan(String other) {
-        return !machine.isEmpty() && !other.isEmpty() && !machine.equals(other);
+    /**
+     * Returns true if both machines are known, and differ.
+     *
+     * @param maySeeClones whether another host name counts too. A laptop's may change with the network, so it counts
+     *     only on a drive that computers with one machine ID may share.
+     */
+    boolean isAnotherThan(CopyOwner other, BooleanSupplier maySeeClones) {
+        return differ(machine, other.machine) || differ(hostName, other.hostName) && maySeeClones.getAsBoolean();
+    }
+
+    private static boolean differ(String one, String other) {
+        return !one.isEmpty() && !other.isEmpty() && !one.equals(other);
     }
 
     String description() {

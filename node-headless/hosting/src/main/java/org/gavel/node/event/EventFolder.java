@@ -19,6 +19,7 @@ import org.gavel.node.files.AtomicFile;
 import org.gavel.node.files.FileTrouble;
 import org.gavel.node.files.SavedJson;
 import org.gavel.node.files.SavedText;
+import org.gavel.node.runtime.storage.FolderLocation;
 import org.gavel.node.runtime.storage.FolderPrivacy;
 import org.gavel.node.runtime.storage.NodeDataDirectory;
 import org.gavel.node.system.SystemText;
@@ -72,7 +73,9 @@ public final class EventFolder {
      * Returns true if this is the copy of another computer, which shares the home folder or from which it was moved.
      */
     boolean isOfAnotherComputer() {
-        return Files.isDirectory(path) && owner().isAnotherThan(siblings.machine());
+        return Files.isDirectory(path)
+                && owner().isAnotherThan(
+                                CopyOwner.thisComputer(siblings.machine()), () -> FolderLocation.maySeeClones(path));
     }
 
     /** Names the computer of such a copy, as in "another computer (pc-12)". */

@@ -4,13 +4,14 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.gavel.node.credentials.IdentityFile;
 import org.gavel.node.event.EventException;
 import org.gavel.node.event.EventFolder;
@@ -139,15 +140,7 @@ public final class Settings implements IDefaultValueProvider {
         this.environment = environment.entrySet().stream()
                 .filter(one -> !one.getValue().isBlank())
                 .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
-        String named = named("--config", args);
-        String file = named == null ? environment.getOrDefault(FILE, "") : named;
-        if (file.isEmpty()) {
-            Stream.of(IdentityFile.directory(environment, platform, home).resolve("config"), MACHINE_FILE)
-                    .filter(Files::isRegularFile)
-                    .forEach(this::read);
-        } else if (!file.equals(NONE)) {
-            read(SystemText.path(file));
-        }
+        files(environment, platform, home, args).forEach(this::read);
         String event = named("--event", args);
         if (event != null) {
             try {
@@ -157,6 +150,26 @@ public final class Settings implements IDefaultValueProvider {
             }
         }
         refuseFormerPassphraseFile();
+    }
+
+    /**
+     * Returns the settings files of a run, the most important first. Every command waits for it, so it has no stream.
+     */
+    public static List<Path> files(
+            Map<String, String> environment, Computer.Platform platform, String home, String... args) {
+        String named = named("--config", args);
+        String file = named == null ? environment.getOrDefault(FILE, "") : named;
+        if (!file.isEmpty()) {
+            return file.equals(NONE) ? List.of() : List.of(SystemText.path(file));
+        }
+        List<Path> found = new ArrayList<>();
+        for (Path usual :
+                List.of(IdentityFile.directory(environment, platform, home).resolve("config"), MACHINE_FILE)) {
+            if (Files.isRegularFile(usual)) {
+                found.add(usual);
+            }
+        }
+        return found;
     }
 
     private void readEvent(EventFolder folder) {

@@ -2,6 +2,8 @@ package org.gavel.node.cli;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -34,6 +36,7 @@ import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.launcher.ProgramInMemory;
 import org.gavel.node.runtime.launcher.QuickStart;
 import org.gavel.node.runtime.supervisor.NodeFailedException;
+import org.gavel.node.system.NativePaths;
 import org.gavel.node.system.SystemText;
 import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.NoClusterException;
@@ -67,9 +70,10 @@ public final class GavelNode {
 
     public static void main(String[] args) {
         QuickStart.configure();
+        NativePaths.configure();
         RunLength length = RunLength.of(meant(args));
         if (length != RunLength.LONG) {
-            OptionalInt exitCode = CachedCommand.run(args, length.use());
+            OptionalInt exitCode = runCached(args, length);
             if (exitCode.isPresent()) {
                 System.exit(exitCode.getAsInt());
             }
@@ -79,10 +83,23 @@ public final class GavelNode {
                 new HeadStart(Subcommand.named(meant(args)) == Subcommand.BID).start();
             }
             StandardStream.install();
+            if (length == RunLength.SHELL) {
+                LoggerFactory.getILoggerFactory(); // This opens the jar by its name, and a cached one may be deleted later.
+            }
             CommandContext context = Surroundings.ofProcess();
             AccountFolders.settingsWarning(context.environment(), Computer.Platform.current()).ifPresent(context.lines()::err);
             System.exit(run(context, JvmLauncher.arguments(args)));
         }
+    }
+
+    private static OptionalInt runCached(String[] args, RunLength length) {
+        List<Path> settings;
+        try {
+            settings = Settings.files(SystemText.environment(), Computer.Platform.current(), SystemText.home(), args);
+        } catch (InvalidPathException e) {
+            settings = List.of(); // Windows has lost a letter of the name, which the run itself restores.
+        }
+        return CachedCommand.run(args, settings, length.use());
     }
 
     /** Of the jar, which may be the window's with all that this needs. A node, of which many run on one machine, keeps no prompt and no statistics in memory. */

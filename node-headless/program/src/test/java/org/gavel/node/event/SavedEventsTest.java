@@ -120,6 +120,20 @@ class SavedEventsTest {
         assertThat(second.find("fair").read().computer()).isEqualTo(new Uid(2));
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "image, pc-2, true, true",
+        "image, pc-1, true, false",
+        "image, renamed, false, false",
+        "image, '', true, false",
+        "after-a-reboot, pc-1, false, true"
+    })
+    void shouldTellClonesOnANetworkDriveApartByTheirNames(
+            String machine, String name, boolean shared, boolean another) {
+        assertThat(new CopyOwner("image", "pc-1").isAnotherThan(new CopyOwner(machine, name), () -> shared))
+                .isEqualTo(another);
+    }
+
     @Test
     void shouldGiveAFolderOfAnEarlierVersionToTheMachineOfItsNode() throws IOException {
         EventFolder folder = saveFair(onMachine(""), 1);

@@ -9,9 +9,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.NodeProcesses;
+import org.gavel.testing.DamagedFiles;
 import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,7 +43,10 @@ class CachedStartIT {
         assertThat(nodes.inputReader().readLine()).startsWith("ready ");
         assertThat(output(gavel("status", "--port", PORT, "--timeout", "2m"), 0))
                 .contains("127.0.0.1");
-        Eventually.SLOWLY.holds("both archives are made", () -> isListed("node.jsa") && isListed("command.jsa"));
+        Eventually.SLOWLY.holds(
+                "both archives are made",
+                () -> copyWith(home.resolve("cache"), "node.jsa").isPresent()
+                        && copyWith(home.resolve("cache"), "command.jsa").isPresent());
     }
 
     @AfterAll
@@ -67,17 +72,32 @@ class CachedStartIT {
         return output;
     }
 
-    private static boolean isListed(String archive) throws IOException {
-        try (Stream<Path> indexes = Files.find(home, 5, (file, attributes) -> file.endsWith("index"))) {
+    private static Optional<Path> copyWith(Path cache, String archive) throws IOException {
+        try (Stream<Path> indexes = Files.find(cache, 5, (file, attributes) -> file.endsWith("index"))) {
             for (Path index : indexes.toList()) {
                 if (Files.readString(index).contains(archive)) {
-                    return true;
+                    return Optional.of(index.getParent());
                 }
             }
         } catch (UncheckedIOException e) {
             // A file was moved while the folder was being listed.
         }
-        return false;
+        return Optional.empty();
+    }
+
+    private static ProcessBuilder withCache(Path cache, String... arguments) {
+        ProcessBuilder builder = gavel(arguments);
+        builder.command().addAll(List.of("--port", PORT, "--timeout", "2m"));
+        builder.environment().put("XDG_CACHE_HOME", cache.toString());
+        return builder;
+    }
+
+    /** Fills a cache that the test may spoil, and returns the folder of its copy. */
+    private static Path fill(Path cache) throws Exception {
+        output(withCache(cache, "status"), 0);
+        Eventually.SLOWLY.holds(
+                "the archive is made", () -> copyWith(cache, "command.jsa").isPresent());
+        return copyWith(cache, "command.jsa").orElseThrow();
     }
 
     /** Waits until a child of this process has mapped the archive, and returns it. */
@@ -142,6 +162,75 @@ class CachedStartIT {
         ProcessBuilder inShell = gavel("lots", "/dev/fd/7");
         inShell.command().addAll(0, List.of("sh", "-c", "exec \"$@\" 7<\"$0\"", lots.toString()));
         assertThat(output(inShell, 0)).contains("Brass lamp");
+    }
+
+    @Test
+    void shouldReadADescriptorThatASettingNames(@TempDir Path settings) throws Exception {
+        Path words = Files.writeString(settings.resolve("words"), "two words\n");
+        Files.writeString(
+                Files.createDirectory(settings.resolve("gavel")).resolve("config"), "passphrase-file = /dev/fd/7\n");
+        ProcessBuilder status = gavel("status", "--port", PORT);
+        status.environment().put("XDG_CONFIG_HOME", settings.toString());
+        status.command().addAll(0, List.of("sh", "-c", "exec \"$@\" 7<\"$0\"", words.toString()));
+        String cached = output(status, 2);
+
+        status.command().add(status.command().indexOf("-jar"), "-Xshare:auto");
+        assertThat(cached).isEqualTo(output(status, 2));
+    }
+
+    @Test
+    void shouldIgnoreADamagedArchive() throws Exception {
+        Path cache = home.resolve("damaged");
+        DamagedFiles.damage(fill(cache).resolve("command.jsa"));
+        assertThat(output(withCache(cache, "status", "--json").directory(home.toFile()), 0))
+                .startsWith("{")
+                .hasLineCount(1);
+    }
+
+    @Test
+    void shouldRunTheCommandItselfIfTheSecondProcessFailsBeforeItBegins() throws Exception {
+        Path cache = home.resolve("unfit");
+        DamagedFiles.damageUnnoticed(fill(cache).resolve("command.jsa"));
+
+        assertThat(output(withCache(cache, "status", "--json").directory(home.toFile()), 0)
+                        .lines())
+                .anyMatch(line -> line.contains("A fatal error"))
+                .filteredOn(line -> line.startsWith("{"))
+                .hasSize(1);
+        assertThat(output(withCache(cache, "status", "--json"), 0))
+                .startsWith("{")
+                .hasLineCount(1);
+    }
+
+    @Test
+    void shouldNotRepeatACommandThatFailed() throws Exception {
+        assertThat(output(gavel("lots", home.resolve("missing.csv").toString()), 2))
+                .hasLineCount(1);
+        assertThat(copyWith(home.resolve("cache"), "command.jsa")).isPresent();
+    }
+
+    @Test
+    void shouldKeepAShellOpenWhenTheCacheIsDeleted() throws Exception {
+        Path cache = home.resolve("deleted");
+        fill(cache);
+        Path lots = Files.writeString(home.resolve("shell.csv"), "title,start price\nBrass lamp,\n");
+        Process shell = withCache(cache, "client").start();
+        try {
+            childThatUses(shell, "command.jsa");
+            shell.outputWriter().append("status\n").flush();
+            assertThat(shell.inputReader().readLine()).startsWith("cluster ");
+            Files.move(cache, home.resolve("bin"));
+
+            shell.outputWriter()
+                    .append("sell " + lots + " --way silent --each 1h\nlist\n")
+                    .close();
+            assertThat(shell.inputReader().lines())
+                    .anyMatch(line -> line.contains("1 lot has no start price"))
+                    .anyMatch(line -> line.startsWith("ITEM"))
+                    .noneMatch(line -> line.contains("Exception"));
+        } finally {
+            shell.destroyForcibly();
+        }
     }
 
     @Test

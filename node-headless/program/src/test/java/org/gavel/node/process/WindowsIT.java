@@ -10,10 +10,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.gavel.node.runtime.launcher.JvmFlags;
+import org.gavel.node.runtime.supervisor.NodeProcesses;
 import org.gavel.node.system.SystemText;
 import org.gavel.protocol.client.status.Duty;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.testing.Eventually;
+import org.gavel.testing.Wine;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +35,7 @@ class WindowsIT {
     @BeforeAll
     static void startWine(@TempDir Path prefix) throws Exception {
         wine = new Wine(prefix);
+        Files.copy(Path.of(ProcessCluster.program().classPath()), wine.drive().resolve("gavel.jar"));
     }
 
     @AfterAll
@@ -94,6 +98,27 @@ class WindowsIT {
     }
 
     @Test
+    void shouldRunACommandInAProfileThatTheCodePageCannotName() throws Exception {
+        try (ProcessCluster cluster = new ProcessCluster()) {
+            cluster.start(1);
+            String status = "status --json --cluster " + cluster.name() + " --port " + cluster.port() + " --timeout "
+                    + PATIENCE_MS + "ms";
+            assertThat(output(wine.java("", "-jar C:/gavel.jar " + status)))
+                    .startsWith("{")
+                    .hasLineCount(1);
+        }
+    }
+
+    @Test
+    void shouldHostAnEventFromAJarInThatProfile() throws Exception {
+        String profile = "users/" + Wine.USER;
+        Files.copy(wine.drive().resolve("gavel.jar"), SystemText.path(wine.drive() + "/" + profile + "/gavel.jar"));
+        String network = " --bind loopback --port " + NodeProcesses.freePort();
+        output(wine.java(profile, "-jar gavel.jar event create Fair --currency EUR" + network));
+        output(wine.java(profile, "-jar gavel.jar event stop Fair"));
+    }
+
+    @Test
     void shouldStopNodesGracefullyOnCtrlC() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster()) {
             cluster.start(3);
@@ -123,16 +148,29 @@ class WindowsIT {
     }
 
     private static Process start(ProcessCluster cluster, String command) throws IOException {
-        return wine.gavel(command + " --cluster " + cluster.name() + " --port " + cluster.port())
-                .redirectErrorStream(true)
-                .start();
+        return in(cluster, command).redirectErrorStream(true).start();
+    }
+
+    private static ProcessBuilder in(ProcessCluster cluster, String command) throws IOException {
+        return wine.java(
+                "",
+                String.join(" ", JvmFlags.SMALL_FOOTPRINT) + " -jar C:/gavel.jar " + command + " --cluster "
+                        + cluster.name() + " --port " + cluster.port());
     }
 
     private static String run(ProcessCluster cluster, String command) throws Exception {
-        Process process = start(cluster, command + " --timeout " + PATIENCE_MS + "ms");
+        return output(in(cluster, command + " --timeout " + PATIENCE_MS + "ms"));
+    }
+
+    /** Collects the output in a file, because an event's service would keep a pipe open under Wine. */
+    private static String output(ProcessBuilder command) throws Exception {
+        Path file = Files.createTempFile(wine.drive(), "output", ".txt");
+        Process process =
+                command.redirectErrorStream(true).redirectOutput(file.toFile()).start();
         process.getOutputStream().close();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(ProcessCluster.exitCode(process)).as(output).isZero();
+        int exitCode = ProcessCluster.exitCode(process);
+        String output = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+        assertThat(exitCode).as(output).isZero();
         return output;
     }
 }

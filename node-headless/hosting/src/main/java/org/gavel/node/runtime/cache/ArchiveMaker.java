@@ -10,14 +10,9 @@ import java.util.concurrent.TimeUnit;
 import org.gavel.node.runtime.cache.ClassArchives.Kind;
 import org.gavel.node.runtime.launcher.JvmFlags;
 import org.gavel.node.runtime.launcher.JvmLauncher;
-import org.gavel.node.runtime.warmup.WarmUp;
 import org.gavel.protocol.host.disk.FileNames;
 
-/**
- * Makes the archive of commands in a process of its own, because that takes longer than a command runs. An archive
- * holds only the lambdas that have been used, so the list of the user's one command is joined by that of a simulated
- * auction.
- */
+/** Makes the archive of commands in a process of its own, because that takes longer than a command runs. */
 final class ArchiveMaker {
     /** The age of this file in the cache folder says when the last attempt began. */
     private static final String ATTEMPT = "attempt";
@@ -30,7 +25,7 @@ final class ArchiveMaker {
     static boolean beginAttempt(Path cache) {
         Path attempt = cache.resolve(ATTEMPT);
         try {
-            if (!CachedCopy.prepare(cache)) {
+            if (CachedCopy.prepare(cache).isEmpty()) {
                 return false;
             }
             if (Math.abs(System.currentTimeMillis() - attempt.toFile().lastModified()) > PAUSE_MS
@@ -59,32 +54,14 @@ final class ArchiveMaker {
     }
 
     /** Takes the cache folder as its argument. */
-    public static void main(String[] args) throws IOException, InterruptedException {
+    public static void main(String[] args) throws IOException {
         Optional<CachedCopy> found =
                 CachedCopy.find(Path.of(JvmLauncher.current().classPath()), Path.of(JvmLauncher.arguments(args)[0]));
         if (found.isPresent()) {
             try (CachedCopy copy = found.get();
                     ClassArchives archives = new ClassArchives(copy, List.of(), Kind.COMMAND)) {
-                rehearse(copy, archives);
                 archives.makeWithKeptList(Kind.COMMAND);
             }
-        }
-    }
-
-    private static void rehearse(CachedCopy copy, ClassArchives archives) throws IOException, InterruptedException {
-        new JvmLauncher(copy.jar().toString(), Rehearsal.class.getName(), archives.flags(Kind.COMMAND))
-                .process(JvmFlags.COMMAND, List.of())
-                .inheritIO()
-                .start()
-                .waitFor();
-    }
-
-    /** Starts an auction and bids in it, without any socket or file. */
-    static final class Rehearsal {
-        private Rehearsal() {}
-
-        public static void main(String[] args) {
-            WarmUp.playNow();
         }
     }
 }

@@ -1,14 +1,13 @@
 package org.gavel.node.runtime.cache;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.gavel.node.runtime.cache.ClassArchives.Kind;
@@ -49,36 +48,33 @@ public final class CachedCommand {
     /**
      * Runs the command in a second process if that is quicker, or helps to make later commands quicker.
      *
+     * @param settings the files from which the command will read its settings
      * @return its exit code, or empty if the caller must run it
      */
-    public static OptionalInt run(String[] args, Use use) {
+    public static OptionalInt run(String[] args, List<Path> settings, Use use) {
         if (System.getProperty(FIRST) != null) {
+            Receipt.accept();
             new Watch().start();
             return OptionalInt.empty();
         }
         Optional<Path> jar = CachedCopy.ownJar(System.getProperty("java.class.path"));
         if (jar.isEmpty()
                 || namesDescriptor(List.of(args))
-                || namesDescriptor(System.getenv().values())) {
+                || namesDescriptor(System.getenv().values())
+                || mayNameDescriptor(settings)) {
             return OptionalInt.empty();
         }
-        // Both steps load many classes, so they use a core each.
-        FutureTask<Optional<List<String>>> options = new FutureTask<>(new OwnOptions());
-        new Thread(options, "read-options").start();
+        Optional<List<String>> properties = JvmFlags.onlyProperties();
+        if (properties.isEmpty()) {
+            return OptionalInt.empty();
+        }
         Path cache = CachedCopy.cacheFolder(CACHE);
-        Optional<List<String>> properties;
         try (CachedCopy copy = CachedCopy.find(jar.get(), cache).orElse(null)) {
-            properties = options.get();
-            if (properties.isPresent() && copy != null && copy.has(Kind.COMMAND.archive())) {
+            if (copy != null && copy.has(Kind.COMMAND.archive())) {
                 return run(copy, new ClassArchives(copy, List.of(), Kind.COMMAND), properties.get(), args, use);
             }
-        } catch (ExecutionException e) {
-            return OptionalInt.empty();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return OptionalInt.empty();
         }
-        return properties.isPresent() && use == Use.TYPICAL && ArchiveMaker.beginAttempt(cache)
+        return use == Use.TYPICAL && ArchiveMaker.beginAttempt(cache)
                 ? runAndList(jar.get(), cache, properties.get(), args)
                 : OptionalInt.empty();
     }
@@ -99,6 +95,21 @@ public final class CachedCommand {
         return false;
     }
 
+    private static boolean mayNameDescriptor(List<Path> settings) {
+        try {
+            for (Path file : settings) {
+                // A pipe can be read only once.
+                if (!Files.isRegularFile(file)
+                        || namesDescriptor(List.of(Files.readString(file, StandardCharsets.ISO_8859_1)))) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
     private static OptionalInt runAndList(Path jar, Path cache, List<String> properties, String[] args) {
         Optional<CachedCopy> opened = CachedCopy.open(jar, cache);
         if (opened.isEmpty()) {
@@ -111,7 +122,7 @@ public final class CachedCommand {
             exitCode = run(copy, archives, properties, args, Use.TYPICAL);
             if (exitCode.isPresent() && exitCode.getAsInt() != 0) {
                 ArchiveMaker.withdrawAttempt(cache); // A command that failed has loaded too little.
-            } else if (archives.keepList(Kind.COMMAND)) {
+            } else if (exitCode.isPresent() && archives.keepList(Kind.COMMAND)) {
                 ArchiveMaker.start(copy, cache);
             }
         } catch (IOException e) {
@@ -126,20 +137,22 @@ public final class CachedCommand {
         flags.addAll(archives.flags(Kind.COMMAND));
         flags.add(JvmFlags.PRIVATE_JAR);
         flags.add("-D" + FIRST + "=" + ProcessHandle.current().pid());
-        ProcessBuilder prepared = JvmLauncher.of(copy.jar().toString())
-                .withFlags(flags)
-                .process(JvmFlags.COMMAND, List.of(JvmLauncher.arguments(args)))
-                .inheritIO();
         Stop stop = new Stop();
-        try {
+        try (Receipt receipt = new Receipt(copy)) {
+            flags.add(receipt.flag());
             if (!ShutdownHooks.add(stop)) {
                 return OptionalInt.of(KILLED);
             }
-            Process second = stop.guard(prepared);
+            Process second = stop.guard(JvmLauncher.of(copy.jar().toString())
+                    .withFlags(flags)
+                    .process(JvmFlags.COMMAND, List.of(JvmLauncher.arguments(args)))
+                    .inheritIO());
             if (use == Use.PROMPT) {
                 Signals.register("INT", () -> {}); // The terminal sends Ctrl-C to the second process too.
             }
-            return OptionalInt.of(await(second));
+            int exitCode = await(second);
+            boolean isStopping = stop.getState() != Thread.State.NEW;
+            return !isStopping && receipt.takeBack(exitCode) ? OptionalInt.empty() : OptionalInt.of(exitCode);
         } catch (IOException e) {
             return OptionalInt.empty();
         }
@@ -151,13 +164,6 @@ public final class CachedCommand {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return KILLED;
-        }
-    }
-
-    private static final class OwnOptions implements Callable<Optional<List<String>>> {
-        @Override
-        public Optional<List<String>> call() {
-            return JvmFlags.onlyProperties();
         }
     }
 

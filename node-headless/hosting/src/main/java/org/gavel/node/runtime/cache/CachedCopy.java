@@ -4,16 +4,15 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +20,7 @@ import java.util.Properties;
 import java.util.zip.CRC32;
 import org.gavel.node.credentials.IdentityFile;
 import org.gavel.node.runtime.launcher.JarImage;
+import org.gavel.node.system.NativePaths;
 import org.gavel.node.system.SystemText;
 import org.gavel.protocol.web.Computer;
 
@@ -28,9 +28,9 @@ import org.gavel.protocol.web.Computer;
  * A copy of the program's jar in the user's cache folder. A {@link ClassArchives class archive} fits only the very file
  * that it was made from, and a program that runs from the copy is not affected when the user replaces the original.
  *
- * <p>A copy belongs to one jar and one Java. Its index lists the size and time of each file that is safely on disk, and
- * a copy that differs from its index is never used. Nobody waits: processes that start together each make a copy, and a
- * later one removes those that are not in use.
+ * <p>A copy belongs to one jar and one Java. Its index lists the size, time and checksum of each file that is safely on
+ * disk, and a copy that differs from its index is never used. Nobody waits: processes that start together each make a
+ * copy, and a later one removes those that are not in use.
  */
 public final class CachedCopy implements AutoCloseable {
     /** Adds the files that a program needs beside its jar. */
@@ -41,8 +41,10 @@ public final class CachedCopy implements AutoCloseable {
     private static final String JAR = "gavel.jar";
     private static final String PREFIX = "copy-";
     private static final String INDEX = "index";
-    /** Java or JavaFX cannot be given a path with one of these. The last stands for a character that Java has lost. */
-    private static final List<String> UNFIT = List.of(File.pathSeparator, "!", "%p", "%t", "\ufffd");
+    /** Java or JavaFX cannot be given a path with one of these. */
+    private static final List<String> UNFIT = List.of(File.pathSeparator, "!", "%p", "%t");
+
+    private static final int BUFFER_BYTES = 1 << 17;
 
     private final LockedFolder folder;
     private final Properties index = new Properties();
@@ -80,16 +82,19 @@ public final class CachedCopy implements AutoCloseable {
     /**
      * Finds or makes the copy. A new one is found by others only after {@link #keep}.
      *
-     * @return empty if the cache folder cannot be written or is not the user's own
+     * @return empty if the cache folder cannot be written, is not private, or does not suit this Java
      */
     public static Optional<CachedCopy> open(Path jar, Path cache, Unpacker unpacker) {
         try {
-            if (!prepare(cache)) {
+            Optional<Path> real = prepare(cache);
+            if (real.isEmpty()) {
                 return Optional.empty();
             }
             String prefix = prefix(jar);
-            Optional<CachedCopy> found = find(cache, prefix);
-            return found.isPresent() ? found : Optional.of(make(jar, LockedFolder.create(cache, prefix), unpacker));
+            Optional<CachedCopy> found = find(real.get(), prefix);
+            return found.isPresent()
+                    ? found
+                    : Optional.of(make(jar, LockedFolder.create(real.get(), prefix), unpacker));
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -98,44 +103,30 @@ public final class CachedCopy implements AutoCloseable {
     /** Finds the copy without writing anything. */
     static Optional<CachedCopy> find(Path jar, Path cache) {
         try {
-            return isFit(cache) && isOwn(cache.getParent()) && isOwn(cache)
-                    ? find(cache, prefix(jar))
-                    : Optional.empty();
+            Optional<Path> real = isFit(cache) ? PrivateFolders.find(cache) : Optional.empty();
+            return real.isPresent() && isFit(real.get()) ? find(real.get(), prefix(jar)) : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();
         }
     }
 
-    /** Returns whether Java can be given this path. */
+    /** Returns whether this Java can be given this path, and the options of a class archive. */
     private static boolean isFit(Path cache) {
         for (String unfit : UNFIT) {
             if (cache.toString().contains(unfit)) {
                 return false;
             }
         }
-        return cache.isAbsolute();
+        // Only HotSpot has these names. OpenJ9 shares classes in its own way, and rejects the options.
+        String machine = System.getProperty("java.vm.name", "");
+        return (machine.endsWith(" Server VM") || machine.endsWith(" Client VM"))
+                && cache.isAbsolute()
+                && NativePaths.isUsable(cache.toString());
     }
 
-    /** Creates the cache folder, unless somebody else could put a program of theirs into it. */
-    static boolean prepare(Path cache) throws IOException {
-        if (!isFit(cache)) {
-            return false;
-        }
-        Path above = cache.getParent();
-        while (above.getParent() != null && !Files.exists(above)) {
-            above = above.getParent();
-        }
-        return isOwn(above) && isOwn(Files.createDirectories(cache));
-    }
-
-    private static boolean isOwn(Path folder) throws IOException {
-        PosixFileAttributeView view = Files.getFileAttributeView(folder, PosixFileAttributeView.class);
-        if (view == null) {
-            return true; // Windows keeps other users out of the whole profile.
-        }
-        PosixFileAttributes attributes = view.readAttributes();
-        return attributes.owner().getName().equals(System.getProperty("user.name"))
-                && !attributes.permissions().contains(PosixFilePermission.OTHERS_WRITE);
+    /** Creates the cache folder and returns its path without links, unless it must not be used. */
+    static Optional<Path> prepare(Path cache) throws IOException {
+        return isFit(cache) ? PrivateFolders.create(cache).filter(CachedCopy::isFit) : Optional.empty();
     }
 
     /**
@@ -156,17 +147,30 @@ public final class CachedCopy implements AutoCloseable {
         return attributes.size() + " " + attributes.lastModifiedTime().toMillis();
     }
 
+    /** Java trusts an archive blindly, and a damaged one may crash it at any time, so every byte is checked. */
+    private static String describe(Path file) throws IOException {
+        CRC32 content = new CRC32();
+        ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
+            while (channel.read(buffer.clear()) >= 0) {
+                content.update(buffer.flip());
+            }
+        }
+        return stamp(file) + " " + content.getValue();
+    }
+
     private static Optional<CachedCopy> find(Path cache, String prefix) throws IOException {
         // A command waits for this search, so it uses no pattern and no lambda, which are slow at their first use.
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(cache)) {
             for (Path path : folders) {
-                // The user's group may be able to write to the cache folder, but not to a copy that the user has made.
-                Optional<LockedFolder> folder = path.getFileName().toString().startsWith(prefix) && isOwn(path)
-                        ? LockedFolder.share(path)
-                        : Optional.empty();
+                // Earlier versions let the user's group write to the cache folder.
+                Optional<LockedFolder> folder =
+                        path.getFileName().toString().startsWith(prefix) && PrivateFolders.isPrivate(path)
+                                ? LockedFolder.share(path)
+                                : Optional.empty();
                 if (folder.isPresent()) {
                     CachedCopy copy = new CachedCopy(folder.get());
-                    if (copy.readIndex()) {
+                    if (copy.readIndex() && copy.isIntact()) {
                         return Optional.of(copy);
                     }
                     copy.close();
@@ -176,18 +180,35 @@ public final class CachedCopy implements AutoCloseable {
         return Optional.empty();
     }
 
-    /** Returns whether the index can be read, and all its files are unchanged. */
     private boolean readIndex() {
         try (InputStream in = Files.newInputStream(file(INDEX))) {
             index.load(in);
-            for (String name : index.stringPropertyNames()) {
-                if (!stamp(file(name)).equals(index.getProperty(name))) {
-                    return false;
-                }
-            }
             return has(JAR);
         } catch (IOException | IllegalArgumentException e) {
             return false;
+        }
+    }
+
+    /** Returns whether the jar is still there, and all the files of the index are unchanged. */
+    boolean isIntact() {
+        try {
+            for (String name : index.stringPropertyNames()) {
+                if (!describe(file(name)).equals(index.getProperty(name))) {
+                    return false;
+                }
+            }
+            return Files.isRegularFile(jar());
+        } catch (IOException | IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /** Keeps later starts from using this copy. One of them removes it. */
+    void discard() {
+        try {
+            Files.deleteIfExists(file(INDEX));
+        } catch (IOException e) {
+            // The next start that fails tries again.
         }
     }
 
@@ -205,6 +226,10 @@ public final class CachedCopy implements AutoCloseable {
         return file(JAR);
     }
 
+    Path cache() {
+        return folder.path().getParent();
+    }
+
     Path file(String name) {
         return folder.path().resolve(name);
     }
@@ -217,7 +242,7 @@ public final class CachedCopy implements AutoCloseable {
     /** Creates a folder for unfinished files beside the copy, unless the disk is full or read-only. */
     Optional<LockedFolder> workFolder() {
         try {
-            return Optional.of(LockedFolder.create(folder.path().getParent(), PREFIX + "work-"));
+            return Optional.of(LockedFolder.create(cache(), PREFIX + "work-"));
         } catch (IOException e) {
             return Optional.empty();
         }
@@ -248,7 +273,7 @@ public final class CachedCopy implements AutoCloseable {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
             channel.force(true);
         }
-        index.setProperty(file.getFileName().toString(), stamp(file));
+        index.setProperty(file.getFileName().toString(), describe(file));
     }
 
     private void writeIndex() throws IOException {

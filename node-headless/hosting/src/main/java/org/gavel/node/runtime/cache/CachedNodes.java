@@ -1,7 +1,6 @@
 package org.gavel.node.runtime.cache;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -44,9 +43,9 @@ public final class CachedNodes implements AutoCloseable {
         }
     }
 
-    /** Returns the launcher for the next node. The user may have emptied the cache since the last one. */
+    /** Returns the launcher for the next nodes. The cache may have been deleted or damaged since the last ones. */
     public JvmLauncher launcher() {
-        if (copy == null || !Files.isRegularFile(copy.jar())) {
+        if (copy == null || !copy.isIntact()) {
             return original;
         }
         List<String> flags = new ArrayList<>(original.flags());

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,8 +15,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 
 /**
@@ -32,32 +29,7 @@ public final class ClassArchives implements AutoCloseable {
         NODE,
         WINDOW,
         /** One command lists its classes, but the archive serves all of them. */
-        COMMAND(
-                "org/gavel/protocol/",
-                "org/gavel/node/cli/",
-                "org/gavel/node/client/",
-                "org/gavel/node/clerk/",
-                "org/gavel/node/credentials/",
-                "org/gavel/node/files/",
-                "org/gavel/node/lists/",
-                "org/gavel/node/options/",
-                "org/gavel/node/results/",
-                "org/gavel/node/system/",
-                "org/gavel/node/text/",
-                "picocli/",
-                "com/ibm/icu/",
-                "org/jline/reader/",
-                "org/jline/terminal/",
-                "org/jline/utils/",
-                "org/apache/commons/csv/",
-                "com/google/gson/");
-
-        /** The classes in these folders of the jar are archived even if they are not listed. */
-        private final List<String> folders;
-
-        Kind(String... folders) {
-            this.folders = List.of(folders);
-        }
+        COMMAND;
 
         String word() {
             return name().toLowerCase(Locale.ROOT);
@@ -80,8 +52,6 @@ public final class ClassArchives implements AutoCloseable {
             "-Xshare.*|-XX:[^=]*(Shared|Archive|AOT|ClassList|Compressed|CompactObject|ZGC).*";
     /** From this version on, Java reports on archives under a second log tag, which earlier versions reject. */
     private static final int AOT_TAG_SINCE = 25;
-
-    private static final String CLASS_FILE = ".class";
 
     private final CachedCopy copy;
     private final Set<Kind> present = EnumSet.noneOf(Kind.class);
@@ -156,7 +126,7 @@ public final class ClassArchives implements AutoCloseable {
             Optional<Path> list = longestList(kind);
             if (list.isPresent() && !end.isDone()) {
                 due.remove(kind);
-                make(kind, List.of(list.get()), end);
+                make(kind, list.get(), end);
             }
         }
     }
@@ -170,12 +140,10 @@ public final class ClassArchives implements AutoCloseable {
         return list.isPresent();
     }
 
-    /** Makes the archive from the list that the copy has kept, and that of a process that has run since. */
+    /** Makes the archive from the list that the copy has kept. */
     void makeWithKeptList(Kind kind) throws IOException {
         if (toMake.contains(kind)) {
-            List<Path> lists = new ArrayList<>(List.of(copy.file(kind.list())));
-            longestList(kind).ifPresent(lists::add);
-            make(kind, lists, new CompletableFuture<>());
+            make(kind, copy.file(kind.list()), new CompletableFuture<>());
         }
     }
 
@@ -186,20 +154,17 @@ public final class ClassArchives implements AutoCloseable {
                 .max(Comparator.comparingLong(file -> file.toFile().length()));
     }
 
-    private void make(Kind kind, List<Path> lists, CompletableFuture<?> end) throws IOException {
-        Set<String> lines = new LinkedHashSet<>();
-        for (Path growing : lists) {
-            String text = Files.readString(growing, StandardCharsets.ISO_8859_1);
-            // The numbers are those of one process, and only the classes of a custom loader, which have a source, need
-            // them.
-            text.substring(0, text.lastIndexOf('\n') + 1)
-                    .lines()
-                    .filter(line -> !line.contains(" source: "))
-                    .forEach(line -> lines.add(line.replaceFirst(" id: \\d+$", "")));
-        }
-        // Java would link picocli's classes for such a lambda, and then leave them out because of their old format.
-        lines.removeIf(line -> line.startsWith("@lambda-proxy") && line.contains("picocli/"));
-        lines.addAll(classesIn(kind.folders));
+    private void make(Kind kind, Path growing, CompletableFuture<?> end) throws IOException {
+        String text = Files.readString(growing, StandardCharsets.ISO_8859_1);
+        List<String> lines = text.substring(0, text.lastIndexOf('\n') + 1)
+                .lines()
+                // Only the classes of a custom loader have a source, and only they need the numbers.
+                .filter(line -> !line.contains(" source: "))
+                .map(line -> line.replaceFirst(" id: \\d+$", ""))
+                // Java would link picocli's classes for such a lambda, and then leave them out for their old format.
+                .filter(line -> !(line.startsWith("@lambda-proxy") && line.contains("picocli/")))
+                .distinct()
+                .toList();
         Path list = Files.writeString(
                 work.path().resolve("classes"), String.join("\n", lines) + "\n", StandardCharsets.ISO_8859_1);
         Path archive = work.path().resolve(kind.archive());
@@ -208,18 +173,6 @@ public final class ClassArchives implements AutoCloseable {
         if (started.destroyForcibly().onExit().join().exitValue() == 0) {
             copy.add(archive, kind.archive());
         }
-    }
-
-    private Set<String> classesIn(List<String> folders) throws IOException {
-        Set<String> classes = new LinkedHashSet<>();
-        try (ZipFile jar = new ZipFile(copy.jar().toFile())) {
-            jar.stream()
-                    .map(ZipEntry::getName)
-                    .filter(name ->
-                            name.endsWith(CLASS_FILE) && folders.stream().anyMatch(name::startsWith))
-                    .forEach(name -> classes.add(name.substring(0, name.length() - CLASS_FILE.length())));
-        }
-        return classes;
     }
 
     private synchronized Process startArchiver(Path list, Path archive) throws IOException {

@@ -3,6 +3,7 @@ package org.gavel.node.runtime.cache;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -106,12 +107,15 @@ public final class LockedFolder implements AutoCloseable {
                     removeIfAbandoned(folder);
                 }
             }
+        } catch (AccessDeniedException e) {
+            // Users may create folders in the temporary folder of Windows, but may not list it.
         }
     }
 
     private static void removeIfAbandoned(Path folder) {
         try {
-            if (Files.getLastModifiedTime(folder).toMillis() < System.currentTimeMillis() - MIN_AGE_MS
+            if (Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)
+                    && Files.getLastModifiedTime(folder).toMillis() < System.currentTimeMillis() - MIN_AGE_MS
                     && withdraw(folder)) {
                 remove(folder);
             }

@@ -38,15 +38,10 @@ public final class JvmFlags {
 
     /**
      * A short command ends before the optimising compiler could repay its work, and does not compile code that runs
-     * only at the start. It keeps Java's collector, with which alone Java 17 uses the objects in a class archive. The
-     * archive is mapped at the address that it was made for, because moving it to a random one takes 30 ms.
+     * only at the start. It keeps Java's collector, with which alone Java 17 uses the objects in a class archive.
      */
-    public static final List<String> COMMAND = List.of(
-            "-XX:TieredStopAtLevel=1",
-            "-XX:CompileThresholdScaling=4",
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:ArchiveRelocationMode=0",
-            NO_COUNTERS);
+    public static final List<String> COMMAND =
+            List.of("-XX:TieredStopAtLevel=1", "-XX:CompileThresholdScaling=4", NO_COUNTERS);
 
     /** For an event's background service. It does little, and nobody waits for it during a collection. */
     public static final List<String> EVENT_SERVICE = List.of(

@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.gavel.node.system.NativePaths;
 import org.gavel.node.system.SystemText;
 import org.gavel.protocol.web.Computer;
 
@@ -106,10 +107,10 @@ public record JvmLauncher(String classPath, String mainClass, List<String> flags
 
     /** Prepares a process that outlives this one and its terminal, and runs in the given folder. */
     public ProcessBuilder detached(List<String> wanted, List<String> arguments, Path folder) {
-        String absolute = Stream.of(classPath.split(File.pathSeparator))
-                .map(entry -> new File(entry).getAbsolutePath())
+        String found = Stream.of(classPath.split(File.pathSeparator))
+                .map(entry -> seenFrom(folder, new File(entry).getAbsolutePath()))
                 .collect(Collectors.joining(File.pathSeparator));
-        ProcessBuilder process = new JvmLauncher(absolute, mainClass, flags).process(wanted, arguments);
+        ProcessBuilder process = new JvmLauncher(found, mainClass, flags).process(wanted, arguments);
         if (Computer.Platform.current() != Computer.Platform.WINDOWS) {
             Stream.of("/usr/bin/setsid", "/usr/bin/nohup")
                     .filter(prefix -> Files.isExecutable(Path.of(prefix)))
@@ -117,6 +118,14 @@ public record JvmLauncher(String classPath, String mainClass, List<String> flags
                     .ifPresent(prefix -> process.command().add(0, prefix));
         }
         return process.directory(folder.toFile());
+    }
+
+    /** A relative path leaves out the name of the user's profile, which Java may be unable to pass on. */
+    private static String seenFrom(Path folder, String absolute) {
+        boolean isRelativeBetter = !NativePaths.isUsable(absolute)
+                && absolute.startsWith(String.valueOf(folder.getRoot()))
+                && !SystemText.hasLostCharacters(absolute);
+        return isRelativeBetter ? folder.relativize(Path.of(absolute)).toString() : absolute;
     }
 
     /**

@@ -58,13 +58,16 @@ public final class ProgramInMemory extends ClassLoader {
      * @param main the main class
      * @param wanted gives the beginnings of the jar entries that this run may need, such as {@code org/gavel/node/};
      *     the others stay in the file
-     * @return false, without any effect, if the program already runs from memory, was not started from a single jar, or
-     *     has the property {@link #PRIVATE_JAR}
+     * @return false if the program already runs from memory, was not started from a single jar, or has the property
+     *     {@link #PRIVATE_JAR}
      */
     public static boolean run(Class<?> main, String[] args, Supplier<List<String>> wanted) {
+        if (Boolean.getBoolean(PRIVATE_JAR)) {
+            holdJarOpen(main);
+            return false;
+        }
         String classPath = System.getProperty("java.class.path");
         if (main.getClassLoader() != getSystemClassLoader()
-                || Boolean.getBoolean(PRIVATE_JAR)
                 || classPath.contains(File.pathSeparator)
                 || !Files.isRegularFile(Path.of(classPath))) {
             return false;
@@ -80,6 +83,18 @@ public final class ProgramInMemory extends ClassLoader {
         Thread.currentThread().setContextClassLoader(program);
         program.runMain(main.getName(), args);
         return true;
+    }
+
+    /**
+     * Lets the program outlive the deletion of its jar. Java opens the jar once for classes, and once more for the
+     * first resource, and then keeps both open. Only {@link java.util.ServiceLoader} opens it each time.
+     */
+    private static void holdJarOpen(Class<?> main) {
+        try {
+            main.getResource(main.getSimpleName() + ".class").openStream().close();
+        } catch (IOException e) {
+            // The program meets the same failure if it needs a resource.
+        }
     }
 
     /** This runs for each of the jar's thousands of entries before anything is compiled, so it is a plain loop. */

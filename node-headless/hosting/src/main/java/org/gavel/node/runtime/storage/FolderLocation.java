@@ -66,6 +66,11 @@ public record FolderLocation(String machine, String path, long madeUs) {
         return "";
     }
 
+    /** Returns whether machines that were cloned from one image, with its system ID, may share this folder. */
+    public static boolean maySeeClones(Path folder) {
+        return Evidence.at(folder) == Evidence.HINTS && !systemId().isEmpty();
+    }
+
     /**
      * Returns the ID of a machine whose system has none. Macs may share a home folder, so the stored ID is only that of
      * the first one to read it. The others are known by their hardware.

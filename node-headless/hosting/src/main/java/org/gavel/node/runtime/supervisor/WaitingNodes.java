@@ -25,8 +25,9 @@ public final class WaitingNodes implements NodeSupervisor.Starter, AutoCloseable
     @Override
     public synchronized Process start(int number, boolean restart) throws IOException {
         if (number == 1 && !restart) {
+            JvmLauncher launcher = cache.launcher();
             for (int each = 1; each <= nodes; each++) {
-                waiting.put(each, command.start(cache.launcher(), each, false));
+                waiting.put(each, command.start(launcher, each, false));
             }
         }
         Process process = restart ? command.start(cache.launcher(), number, true) : waiting.remove(number);

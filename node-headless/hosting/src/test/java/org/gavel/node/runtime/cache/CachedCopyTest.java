@@ -12,6 +12,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.gavel.node.runtime.cache.ClassArchives.Kind;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CachedCopyTest {
@@ -36,7 +38,7 @@ class CachedCopyTest {
     @BeforeEach
     void writeAJar() throws IOException {
         jar = home.resolve("gavel.jar");
-        cache = home.resolve(".cache/gavel");
+        cache = home.toRealPath().resolve(".cache/gavel");
         writeJar("first");
     }
 
@@ -105,6 +107,89 @@ class CachedCopyTest {
             assertThat(copy.has(Kind.WINDOW.archive())).isFalse();
         }
         assertThat(earlier).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"window.jsa", "gavel.jar", "libglass.so"})
+    void shouldReplaceACopyWithADamagedFileOfTheSameSizeAndTime(String name) throws IOException {
+        Path file = earlierRun().resolve(name);
+        FileTime time = Files.getLastModifiedTime(file);
+        Files.setLastModifiedTime(Files.write(file, new byte[(int) Files.size(file)]), time);
+        try (CachedCopy copy = open()) {
+            assertThat(copy.has(Kind.WINDOW.archive())).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, false, true", "134, false, true", "1, true, false", "0, false, false", "130, false, false"})
+    void shouldTakeTheWorkBackOnlyFromAProcessThatFailedBeforeItBegan(int exitCode, boolean began, boolean takenBack)
+            throws IOException {
+        earlierRun();
+        try (CachedCopy copy = open();
+                Receipt receipt = new Receipt(copy)) {
+            if (began) {
+                String[] property = receipt.flag().substring("-D".length()).split("=", 2);
+                System.setProperty(property[0], property[1]);
+                Receipt.accept();
+            }
+            assertThat(receipt.takeBack(exitCode)).isEqualTo(takenBack);
+        }
+        try (CachedCopy copy = open()) {
+            assertThat(copy.has(Kind.WINDOW.archive())).isEqualTo(!takenBack);
+        }
+    }
+
+    @Test
+    void shouldLeaveTheCacheToHotSpot() throws IOException {
+        earlierRun();
+        String machine = System.setProperty("java.vm.name", "Eclipse OpenJ9 VM");
+        try {
+            assertThat(CachedCopy.find(jar, cache)).isEmpty();
+            assertThat(CachedCopy.open(jar, cache)).isEmpty();
+        } finally {
+            System.setProperty("java.vm.name", machine);
+        }
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX permissions")
+    void shouldCloseFoldersThatTheGroupCouldWriteBeforeItUsesThem() throws IOException {
+        earlierRun();
+        for (Path folder : List.of(cache, cache.getParent())) {
+            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxrwxr-x"));
+            assertThat(CachedCopy.find(jar, cache)).isEmpty();
+            open().close();
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(folder)))
+                    .isEqualTo("rwx------");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "only administrators can create links")
+    void shouldFollowNoLinkInItsOwnFolders(int levelsAboveTheCopy) throws IOException {
+        Path link = earlierRun();
+        for (int level = 0; level < levelsAboveTheCopy; level++) {
+            link = link.getParent();
+        }
+        Files.createSymbolicLink(link, Files.move(link, home.resolve("elsewhere")));
+        assertThat(CachedCopy.find(jar, cache)).isEmpty();
+        try (CachedCopy copy = CachedCopy.open(jar, cache).orElse(null)) {
+            assertThat(copy == null || !copy.has(Kind.WINDOW.archive())).isTrue();
+        }
+        try (Stream<Path> files = Files.walk(home.resolve("elsewhere"))) {
+            assertThat(files).as("nothing is removed behind the link").anyMatch(file -> file.endsWith("lock"));
+        }
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "only administrators can create links")
+    void shouldLetTheUserLinkTheFolderOfAllCaches() throws IOException {
+        Path disk = Files.createDirectory(home.resolve("disk")).toRealPath();
+        Path link = Files.createSymbolicLink(home.resolve("link"), disk);
+        try (CachedCopy copy = CachedCopy.open(jar, link.resolve("gavel/app")).orElseThrow()) {
+            assertThat(copy.jar()).startsWithRaw(disk);
+        }
     }
 
     @Test
