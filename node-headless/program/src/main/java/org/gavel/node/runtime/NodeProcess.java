@@ -22,6 +22,7 @@ import org.gavel.node.runtime.storage.NodeFolders;
 import org.gavel.node.runtime.supervisor.NodeProblem;
 import org.gavel.node.runtime.warmup.WarmUp;
 import org.gavel.node.server.ServerNode;
+import org.gavel.node.server.auction.AuctioneerExit;
 import org.gavel.node.server.context.NodeControl;
 import org.gavel.node.server.context.NodeSettings;
 import org.gavel.node.system.SystemText;
@@ -40,8 +41,8 @@ import org.slf4j.LoggerFactory;
 
 /** Runs one server node as a process: opens its data folder and sockets, reports its status, and shuts it down. */
 public final class NodeProcess {
-    /** Limits a graceful shutdown, so that the process exits within 1 s of SIGTERM. */
-    private static final long SHUTDOWN_TIMEOUT_MS = 500;
+    /** Limits a graceful shutdown, so that the process exits within 3 s of SIGTERM. */
+    private static final long SHUTDOWN_TIMEOUT_MS = AuctioneerExit.STAY_MS_MAX + 400;
     /** The exit code that a shell reports after SIGKILL, so that an injected kill looks like any other. */
     private static final int KILLED = 137;
 
@@ -332,10 +333,7 @@ public final class NodeProcess {
     private static void shutDownGracefully(UdpHost host, ServerNode node) {
         CountDownLatch sent = new CountDownLatch(1);
         try {
-            host.execute(() -> {
-                node.announceShutdown();
-                host.afterFlush(sent::countDown);
-            });
+            host.execute(() -> node.shutDown(() -> host.afterFlush(sent::countDown)));
             sent.await(SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -2,10 +2,12 @@ package org.gavel.node.server;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.gavel.node.catalogue.store.StoreExecutor;
 import org.gavel.node.server.api.CurrentRing;
 import org.gavel.node.server.api.NodeApi;
 import org.gavel.node.server.auction.AuctionGroup;
+import org.gavel.node.server.auction.AuctioneerExit;
 import org.gavel.node.server.auction.Auctions;
 import org.gavel.node.server.catalogue.ExternalCatalogue;
 import org.gavel.node.server.context.NodeControl;
@@ -57,6 +59,8 @@ public final class ServerNode {
     private final List<Item> items;
     private final StoreExecutor database;
     private CommandMeter meter = CommandMeter.NONE;
+    /** Is null until a shutdown is requested. */
+    private CompletableFuture<Void> shutdown;
 
     /** Builds the node, which does nothing until {@link #start}. The host delivers datagrams to {@link #receiver}. */
     public ServerNode(NodeSettings settings, Host host, List<Item> items, NodeControl control) {
@@ -103,9 +107,21 @@ public final class ServerNode {
         ringNode.start();
     }
 
-    /** Announces a graceful shutdown, so that the others need not wait for a timeout. The process exits afterwards. */
-    public void announceShutdown() {
-        ringNode.announceShutdown();
+    /**
+     * Announces a graceful shutdown, so that the others need not wait for a timeout. An auctioneer may first stay for a
+     * while (see {@link AuctioneerExit}).
+     *
+     * @param announced runs when the announcement is ready to be sent; the process then exits
+     */
+    public void shutDown(Runnable announced) {
+        if (shutdown == null) {
+            shutdown = new CompletableFuture<>();
+            AuctioneerExit.begin(context, auctions, () -> {
+                ringNode.announceShutdown();
+                shutdown.complete(null);
+            });
+        }
+        shutdown.thenRun(announced);
     }
 
     /** Injects a fault as if a console had asked for it. */

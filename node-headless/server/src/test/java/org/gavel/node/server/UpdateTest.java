@@ -37,7 +37,7 @@ class UpdateTest {
         Running leaver = cluster.inm();
         long before = leaver.host.datagramsSent();
 
-        leaver.host.execute(leaver.node::announceShutdown);
+        leaver.host.execute(() -> leaver.node.shutDown(() -> {}));
         cluster.run(10_000);
 
         assertThat(leaver.host.datagramsSent() - before).isEqualTo(3 * (NODES - 1));
@@ -52,11 +52,9 @@ class UpdateTest {
 
         for (Running node : List.copyOf(cluster.nodes)) {
             CompletableFuture<BidResult> inFlight = bid();
-            node.host.execute(() -> {
-                node.node.announceShutdown();
-                node.host.atFlush(node.host::crash);
-            });
+            node.host.execute(() -> node.node.shutDown(() -> node.host.atFlush(node.host::crash)));
             answers.add(cluster.await("the answer to a bid that was in flight", inFlight, 20_000));
+            cluster.await("the node has left", () -> !node.host.isAlive(), 3_000);
             answers.add(cluster.await("the answer to a bid while a node is away", bid(), 20_000));
             cluster.restartWithDisk(node);
             answers.add(cluster.await("the answer to a bid while a node comes back", bid(), 20_000));

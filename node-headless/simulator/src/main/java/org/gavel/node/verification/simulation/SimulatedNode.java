@@ -123,10 +123,7 @@ public final class SimulatedNode {
 
     /** Says goodbye first, as after SIGTERM: whoever hears it knows for certain that it has ended. */
     public void terminate() {
-        host.execute(() -> {
-            node.announceShutdown();
-            host.atFlush(host::crash);
-        });
+        host.execute(() -> node.shutDown(() -> host.atFlush(host::crash)));
     }
 
     /** The machine loses its power: nothing answers for it. */
