@@ -56,7 +56,9 @@ final class KilledLeaders {
         if (live.nowMs() - busyMs > PATIENCE_MS) {
             release(live, node -> true);
             // A node that is not kept down by now has returned in another way.
-            waiting.keySet().removeIf(uid -> live.node(uid).filter(KilledLeaders::isKeptDown).isEmpty());
+            waiting.keySet()
+                    .removeIf(uid ->
+                            live.node(uid).filter(KilledLeaders::isKeptDown).isEmpty());
         }
     }
 
