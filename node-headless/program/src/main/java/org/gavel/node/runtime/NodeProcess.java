@@ -172,7 +172,7 @@ public final class NodeProcess {
             output.onReady(identity.uid(), host.address());
             host.execute(() -> watchSending(host, false));
             if (warmsUpFirst) {
-                warmUp(output.isSupervised() ? WarmUp::playAfterOtherStarts : WarmUp::playNow);
+                warmUp(host, node, output.isSupervised() ? WarmUp::playAfterOtherStarts : WarmUp::playNow);
             }
             if (config.reporting().status()) {
                 reportStart(settings.name(), host.address(), metrics, resumes);
@@ -191,8 +191,16 @@ public final class NodeProcess {
         }
     }
 
-    private static void warmUp(Runnable play) {
-        Thread thread = new Thread(play, "node-warm-up");
+    private static void warmUp(UdpHost host, ServerNode node, Runnable play) {
+        Runnable playAndReport = () -> {
+            play.run();
+            try {
+                host.execute(node::onWarmedUp);
+            } catch (RejectedExecutionException e) {
+                LoggerFactory.getLogger(NodeProcess.class).debug("the node has stopped during its warm-up");
+            }
+        };
+        Thread thread = new Thread(playAndReport, "node-warm-up");
         thread.setDaemon(true);
         thread.start();
     }
@@ -447,7 +455,7 @@ public final class NodeProcess {
         public void onReplicaAssigned() {
             if (!warmsUpFirst && !warmUpStarted) {
                 warmUpStarted = true;
-                warmUp(WarmUp::playWhenIdle);
+                warmUp(host, node, WarmUp::playWhenIdle);
             }
         }
 

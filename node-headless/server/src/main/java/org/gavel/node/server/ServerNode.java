@@ -124,6 +124,11 @@ public final class ServerNode {
         shutdown.thenRun(announced);
     }
 
+    /** Reports that the process has warmed up, so that the node's waits no longer allow for its start. */
+    public void onWarmedUp() {
+        context.detector().onStartUpEnded();
+    }
+
     /** Injects a fault as if a console had asked for it. */
     public void inject(InjectedFault fault) {
         api.faults().inject(fault);

@@ -92,6 +92,11 @@ public final class FailureDetector {
         return patience.repeatPauseMs(peer);
     }
 
+    /** Reports that this process has loaded the code that it needs, so its delays until now predict nothing. */
+    public void onStartUpEnded() {
+        patience.onStartUpEnded();
+    }
+
     /** Starts the heartbeats, the first within a tenth of the period, and the check for silence. */
     public void start() {
         clock.every(Math.floorMod(host.random(), settings.periodMs() / 10 + 1), settings.periodMs(), this::beat);
@@ -341,6 +346,9 @@ public final class FailureDetector {
         }
         peer.repeatedProbes = 0;
         peer.everHeard = true;
+        if (peer.suspicion != null && (peer.suspicion.isExhausted() || peer.health.isDead())) {
+            patience.onFalseSuspicion(host.nowMs() - peer.suspicion.beganMs);
+        }
         if (acquit(peer)) {
             trace(TraceKind.CLEARED, peer, peer.node + " is responding again");
             listener.onAlive(peer.node);

@@ -33,18 +33,25 @@ final class Patience {
     /** Two delays this close together show a busy machine, and not a garbage collection. */
     private static final long BUSY_WINDOW_MS = 2_500;
 
+    /** A process is taken to be starting for this long, unless it reports an earlier end. */
+    private static final long START_UP_MS = 60_000;
+    /** After a suspicion that has outlasted the patience and was false, no link counts as calm for this long. */
+    private static final long WARY_MS = 300_000;
+
     private final Host host;
     private final Links links;
     private final Waits base;
     private final DetectorListener listener;
-    private final Lateness own = new Lateness(OWN_HALF_LIFE_MS);
-    private final Lateness busy = new Lateness(OWN_HALF_LIFE_MS);
+    private Lateness own = new Lateness(OWN_HALF_LIFE_MS);
+    private Lateness busy = new Lateness(OWN_HALF_LIFE_MS);
     private final Map<PeerId, Lateness> peers = BoundedCollections.map(PEERS_MAX);
 
     /** How late each peer's replies are at present, which is the length of its queue. */
     private final Map<PeerId, Lateness> queues = BoundedCollections.map(PEERS_MAX);
 
     private long roundTripMs = FIRST_ROUND_TRIP_MS;
+    private long startUpEndsMs;
+    private long waryUntilMs = Peer.NEVER;
     private long lastDelayMs;
     private long lastDelayEndedMs = Peer.NEVER;
 
@@ -53,6 +60,7 @@ final class Patience {
         this.links = links;
         this.base = base;
         this.listener = listener;
+        startUpEndsMs = host.nowMs() + START_UP_MS;
     }
 
     /** Records a timer's lateness, and the part of it that the system's clock does not explain. */
@@ -81,6 +89,25 @@ final class Patience {
         roundTripMs += (Math.min(ms, ROUND_TRIP_MS_MAX) - roundTripMs) / 4;
     }
 
+    /** Records that a peer has answered after the patience had run out, and after this time in all. */
+    void onFalseSuspicion(long lastedMs) {
+        if (lastedMs < base.silenceMs()) {
+            waryUntilMs = host.nowMs() + WARY_MS;
+        }
+    }
+
+    /** Forgets the delays so far. Loading and compiling code has caused them, and will not do so again. */
+    void onStartUpEnded() {
+        if (host.nowMs() < startUpEndsMs) {
+            startUpEndsMs = host.nowMs();
+            own = new Lateness(OWN_HALF_LIFE_MS);
+            busy = new Lateness(OWN_HALF_LIFE_MS);
+            lastDelayMs = 0;
+            peers.clear();
+            queues.clear();
+        }
+    }
+
     /** A delay of three heartbeats was a sleep or a freeze, and says nothing about a machine's speed. */
     private void add(Lateness lateness, long ms) {
         if (ms < base.silenceMs()) {
@@ -94,16 +121,22 @@ final class Patience {
 
     long repeatPauseMs(PeerId peer) {
         int senders = listener.senders(peer);
-        Lateness queue = queues.get(peer);
-        return senders == 0 ? 0 : waits(senders).repeatMs(queue == null ? 0 : queue.at(host.nowMs()));
+        return senders == 0 ? 0 : waits(senders).repeatMs(latenessOf(queues, peer));
     }
 
     long withPeerMs(NodeRef peer) {
-        Lateness known = peers.get(peer.peer());
-        return waits(listener.senders(peer.peer()))
-                .patienceMs(
-                        known == null ? 0 : known.at(host.nowMs()),
-                        listener.couldReplace(peer),
-                        links.roundTripMicros(peer) / 1_000);
+        Waits waits = waits(listener.senders(peer.peer()));
+        boolean isReplaceable = listener.couldReplace(peer);
+        long usualMs =
+                waits.patienceMs(latenessOf(peers, peer.peer()), isReplaceable, links.roundTripMicros(peer) / 1_000);
+        boolean isCalm = links.isWired(peer) && host.nowMs() >= Math.max(startUpEndsMs, waryUntilMs);
+        return isReplaceable && isCalm
+                ? Math.min(usualMs, waits.calmPatienceMs(latenessOf(queues, peer.peer())))
+                : usualMs;
+    }
+
+    private long latenessOf(Map<PeerId, Lateness> records, PeerId peer) {
+        Lateness known = records.get(peer);
+        return known == null ? 0 : known.at(host.nowMs());
     }
 }

@@ -109,6 +109,16 @@ public record Waits(HeartbeatSettings settings, int members, long roundTripMs, l
         return Math.max(shortestMs, STALL_MARGIN * creditedMs) + 2 * linkRoundTripMs;
     }
 
+    /**
+     * Returns how long a replaceable leader is probed on a cable or on one machine, if no suspicion has been false for
+     * a while. Nothing but a stall delays an answer there, and a mistake costs only one short failover.
+     *
+     * @param peerLatenessMs how late its replies have been in the last seconds
+     */
+    long calmPatienceMs(long peerLatenessMs) {
+        return Math.max(WAIT_MS_MIN, settings.periodMs() / 8) + 2 * Math.max(latenessMs, peerLatenessMs);
+    }
+
     /** Returns the length of a round of probes for an overdue answer. */
     static long overdueRoundMs(long patienceMs) {
         return (patienceMs + ROUNDS_PER_PATIENCE - 1) / ROUNDS_PER_PATIENCE;

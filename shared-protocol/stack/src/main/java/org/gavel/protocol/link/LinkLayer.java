@@ -378,6 +378,12 @@ public final class LinkLayer implements Links, DatagramReceiver {
     }
 
     @Override
+    public boolean isWired(NodeRef peer) {
+        Link link = links.find(peer.peer());
+        return link != null && link.send.roundTrip.isWired(host.staysHere(peer.address()));
+    }
+
+    @Override
     public long resendTimerMs(NodeRef peer) {
         Link link = links.find(peer.peer());
         return link == null ? settings.resendInitialMs() : link.send.roundTrip.patienceMs(host.nowMs());

@@ -91,6 +91,11 @@ public interface Links {
     /** Smoothed round trip in microseconds, or 0 if unknown. */
     long roundTripMicros(NodeRef peer);
 
+    /** Returns whether the link to this peer is as quick as a cable, and has been so lately. */
+    default boolean isWired(NodeRef peer) {
+        return false;
+    }
+
     /** The present resend timer of the link in ms; where nothing was measured for long, the initial one at least. */
     long resendTimerMs(NodeRef peer);
 }

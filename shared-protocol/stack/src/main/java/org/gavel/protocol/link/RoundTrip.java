@@ -8,9 +8,14 @@ final class RoundTrip {
     private static final int QUICK_EXPIRIES = 3;
     private static final long QUICK_MS = 120;
 
+    /** A round trip between two stations on Wi-Fi takes longer than this. */
+    private static final long WIRE_NS = 2_000_000;
+
     private final LinkSettings settings;
     private long smoothedNs;
     private long variationNs;
+    private long lastNs;
+    private long leastNs = Long.MAX_VALUE;
     private long timerMs;
     private int backoff;
     private long sampledMs;
@@ -23,6 +28,8 @@ final class RoundTrip {
     /** A round trip of something sent exactly once (Karn's rule is the caller's). */
     void sample(long ns, long nowMs) {
         sampledMs = nowMs;
+        lastNs = ns;
+        leastNs = Math.min(leastNs, ns);
         if (smoothedNs == 0) {
             smoothedNs = Math.max(1, ns);
             variationNs = ns / 2;
@@ -56,6 +63,11 @@ final class RoundTrip {
     long patienceMs(long nowMs) {
         boolean old = nowMs - sampledMs > settings.sampleLastsMs();
         return old ? Math.max(settings.resendInitialMs(), timerMs()) : timerMs();
+    }
+
+    /** Most samples include the wait for an acknowledgement, so only the least one shows the medium. The last one shows a change. */
+    boolean isWired(boolean isOnThisMachine) {
+        return (isOnThisMachine || leastNs < WIRE_NS) && lastNs < 2 * settings.ackDelayMs() * 1_000_000;
     }
 
     long smoothedMicros() {

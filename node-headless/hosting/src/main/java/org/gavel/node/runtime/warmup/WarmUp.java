@@ -32,22 +32,14 @@ public final class WarmUp {
     private static final long IDLE_CPU_MS_PER_SECOND = 30;
     /** Three further nodes need about this long to start on two cores, if they have no class archive. */
     private static final long OTHER_STARTS_MS = 3_000;
-    /** After each step, the thread sleeps for this multiple of the time that the step took. */
-    private static final int SLEEP_FACTOR = 1;
 
     private final SimulatedNetwork network = new SimulatedNetwork(1);
     private final List<SimulatedHost> hosts = new ArrayList<>();
     private final List<ServerNode> nodes = new ArrayList<>();
     private long amountCents = INCREMENT_CENTS;
 
-    /**
-     * Creates the simulation.
-     *
-     * @param betweenSteps is called after each step, and may give up the CPU
-     */
-    WarmUp(Runnable betweenSteps) {
+    WarmUp() {
         network.keepTraces(0);
-        network.afterStep(betweenSteps);
     }
 
     /** Runs the whole simulation on the caller's thread, once the process is idle. */
@@ -62,14 +54,12 @@ public final class WarmUp {
         playNow();
     }
 
-    /** Runs the whole simulation on the caller's thread. It sleeps between steps so that real work takes priority. */
+    /**
+     * Runs the whole simulation on the caller's thread. It does not pause for real work, because on a busy machine it
+     * would then still be running when the first auctioneer fails.
+     */
     public static void playNow() {
-        long[] since = {System.nanoTime()};
-        new WarmUp(() -> {
-                    LockSupport.parkNanos(SLEEP_FACTOR * (System.nanoTime() - since[0]));
-                    since[0] = System.nanoTime();
-                })
-                .playAll();
+        new WarmUp().playAll();
     }
 
     /**
@@ -92,7 +82,8 @@ public final class WarmUp {
                 .orElse(0L);
     }
 
-    void playAll() {
+    /** Returns the number of simulated steps. */
+    long playAll() {
         for (long i = 1; i <= NODES; i++) {
             startNode(new Uid(i << 56));
         }
@@ -112,6 +103,7 @@ public final class WarmUp {
             }
             bid(bidder, auctionId);
         }
+        return network.steps();
     }
 
     private void startNode(Uid uid) {

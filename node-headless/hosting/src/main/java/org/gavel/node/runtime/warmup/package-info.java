@@ -7,6 +7,8 @@
  * the quick compiler, and share their processor with a window or many others, so they warm up once they hold a replica
  * and are idle.
  *
+ * <p>Afterwards the node forgets how late its timers were during its start, and so has its shortest waits.
+ *
  * <p>The nodes and clients run on the simulated network and use no socket, file or real clock. The warm-up runs on the
  * caller's thread and takes about a second of CPU time. {@code WarmUpTest} tests it.
  */

@@ -5,16 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class WarmUpTest {
     /** A broken warm-up would stop a node from starting, with an obscure error. */
     @Test
     void shouldCompleteItsFailovers() {
-        AtomicLong steps = new AtomicLong();
-        new WarmUp(steps::incrementAndGet).playAll();
-        assertThat(steps.get()).isBetween(500L, 100_000L);
+        assertThat(new WarmUp().playAll()).isBetween(500L, 100_000L);
     }
 
     @Test

@@ -22,8 +22,6 @@ final class Bench {
     private static final int KILL_DEPTH = 16;
     /** Each depth runs so long before it counts. */
     private static final long SETTLE_MS = 2_000;
-    /** A new node rehearses a failover for up to this long after it is ready, which is no part of a measurement. */
-    private static final long NEW_NODE_MS = 5_000;
     /** Answers flow for so long before the silence behind a kill counts as over. */
     private static final long FLOWING_MS = 500;
     private static final long POLL_MS = 50;
@@ -52,7 +50,6 @@ final class Bench {
             group.startNodes();
             ItemInfo item = group.item();
             StartResult auction = group.startAuction(item);
-            TimeUnit.MILLISECONDS.sleep(NEW_NODE_MS);
             try (GavelClient client = group.client("bencher", BIDDER)) {
                 Load load = new Load(client, Load.raises(auction.auctionId(), item.startPriceCents(), item.incrementCents(), history));
                 if (history != null) {
@@ -96,7 +93,7 @@ final class Bench {
         long[] takeOversMs = new long[settings.kills()];
         for (int i = 0; i < takeOversMs.length; i++) {
             Uid active = group.awaitWhole(auctionId);
-            TimeUnit.MILLISECONDS.sleep(i == 0 ? SETTLE_MS : NEW_NODE_MS + SETTLE_MS);
+            TimeUnit.MILLISECONDS.sleep(SETTLE_MS);
             Outage outage = killOnce(group, load, auctionId, active);
             takeOversMs[i] = outage.lengthMs;
             report.kill(i + 1, outage.lengthMs,

@@ -23,7 +23,8 @@ import org.gavel.protocol.trace.TraceProtocol;
 
 /**
  * A simulated cluster with one auction, in which no node fails but the network is poor and every process stalls. The
- * cluster starts on a quiet network, so the trouble begins while the measured round trips are still short.
+ * cluster starts on a quiet network, so the trouble begins while the measured round trips are still short, and the
+ * followers have their short patience.
  */
 final class UnsteadyCluster {
     private static final Faults POOR_NETWORK = Faults.NONE.withLoss(5).withDelayNs(50_000, 100_000_000);
@@ -33,7 +34,7 @@ final class UnsteadyCluster {
     private static final int NODES = 7;
     private static final long AUCTION_MS = 600_000;
     private static final long SETUP_MS = 30_000;
-    private static final long QUIET_MS = 5_000;
+    private static final long QUIET_MS = 65_000;
     private static final int EVENTS_SHOWN = 25;
 
     /** How often the bidder bids. */
