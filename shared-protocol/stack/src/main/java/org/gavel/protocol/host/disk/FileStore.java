@@ -54,7 +54,7 @@ public final class FileStore implements Store, AutoCloseable {
     public static final String FACTS_FILE = "node.log";
     static final Pattern NAME = Pattern.compile("(?:group-([0-9a-f]{1,16})|node)\\.log");
 
-    /** Work on the files that follows a rewrite or precedes an append, on the writer thread. */
+    /** Work on the files, such as what follows a rewrite or precedes an append. */
     private interface FollowUp {
         FollowUp NONE = () -> {};
 
@@ -75,6 +75,10 @@ public final class FileStore implements Store, AutoCloseable {
         static Write of(long group, Mode mode, List<JournalChange> changes, Runnable onStored) {
             return new Write(group, mode, changes, onStored, 0, FollowUp.NONE);
         }
+
+        boolean staysInItsGroup() {
+            return group != FACTS && mode == Mode.APPEND && followUp == FollowUp.NONE;
+        }
     }
 
     private final Path directory;
@@ -92,6 +96,11 @@ public final class FileStore implements Store, AutoCloseable {
      * The thread that writes holds this. After a failure the writer thread keeps it, so that nothing more is written.
      */
     private final Semaphore turn = new Semaphore(1);
+    /**
+     * Guards {@code node.log} and the checkpoint. The writer thread takes a checkpoint with only this lock, so that the
+     * host's thread can append to the groups' files meanwhile. Nobody waits for the {@link #turn} while holding it.
+     */
+    private final Object factsLock = new Object();
     /** The writing thread owns this map once the store is open. */
     private final Map<Long, Journal> journals = new HashMap<>();
 
@@ -107,6 +116,7 @@ public final class FileStore implements Store, AutoCloseable {
     private volatile boolean isDiskQuick;
     private volatile boolean closed;
     private volatile long writeInProgress;
+    private volatile long checkpointInProgress;
     private volatile DiskMeter meter = DiskMeter.NONE;
     /** See {@link JournalHeader#store}. */
     private long number = randomNumber();
@@ -119,8 +129,8 @@ public final class FileStore implements Store, AutoCloseable {
     private boolean isCheckpointDue;
     /** The groups whose files have to be preallocated. */
     private final Set<Long> shortOfSpace = new HashSet<>();
-    /** The failure of a quick write, which the writer thread reports. */
-    private IOException failure;
+    /** The failure of a quick write or a checkpoint, which the writer thread reports in its next turn. */
+    private volatile IOException failure;
 
     private long batches;
     private long verifiedAtNanos = System.nanoTime();
@@ -266,7 +276,7 @@ public final class FileStore implements Store, AutoCloseable {
         }
         LeftoverFiles.deleteTemporary(directory, disk);
         forceNames();
-        takeCheckpoint();
+        prepareCheckpoint().run();
         if (!admitted) {
             FileNames.force(checkpoint.file(), disk); // The count went down, so its former name must not come back.
         }
@@ -499,7 +509,8 @@ public final class FileStore implements Store, AutoCloseable {
 
     @Override
     public long writeInProgress() {
-        return writeInProgress;
+        long write = writeInProgress;
+        return write != 0 ? write : checkpointInProgress;
     }
 
     @Override
@@ -540,10 +551,9 @@ public final class FileStore implements Store, AutoCloseable {
                 }
                 writeInProgress = ++batches;
                 complete(writes.isDue() ? writes.takeAll() : List.of());
-                maintain();
-                writeInProgress = 0;
-                turn.release();
+                maintainAndEndTurn();
             }
+            withFacts(FollowUp.NONE); // The last checkpoint may have failed.
         } catch (IOException e) {
             onFailure.accept(e);
         } catch (InterruptedException e) {
@@ -586,30 +596,54 @@ public final class FileStore implements Store, AutoCloseable {
     private void complete(List<Write> batch) throws IOException {
         long startNanos = System.nanoTime();
         if (closed || startNanos - verifiedAtNanos >= TimeUnit.MILLISECONDS.toNanos(BUSY_CHECK_MS)) {
-            verify();
+            withFacts(this::verify);
             isCheckpointDue = true;
             startNanos = System.nanoTime();
         }
         if (!batch.isEmpty()) {
-            write(batch);
+            if (batch.stream().allMatch(Write::staysInItsGroup)) {
+                write(batch);
+            } else {
+                withFacts(() -> write(batch));
+            }
             writtenSinceCheckpoint = true;
             isDiskQuick = System.nanoTime() - startNanos < QUICK_WRITE_NS;
             runCallbacks(batch);
         }
     }
 
+    /** Waits for a checkpoint in progress, and then does the work unless that has failed. */
+    private void withFacts(FollowUp work) throws IOException {
+        synchronized (factsLock) {
+            if (failure != null) {
+                throw failure;
+            }
+            work.run();
+        }
+    }
+
     /** Does what no write waits for. It follows the acknowledgements, because the disk is idle while they travel. */
-    private void maintain() throws IOException {
+    private void maintainAndEndTurn() throws IOException {
         for (long group : shortOfSpace) {
             if (journals.containsKey(group)) {
                 journal(group).preallocate(meter);
             }
         }
         shortOfSpace.clear();
-        if (isCheckpointDue && writtenSinceCheckpoint) {
-            takeCheckpoint();
-        }
+        FollowUp storing = isCheckpointDue && writtenSinceCheckpoint ? prepareCheckpoint() : FollowUp.NONE;
         isCheckpointDue = false;
+        synchronized (factsLock) {
+            checkpointInProgress = writeInProgress;
+            writeInProgress = 0;
+            turn.release();
+            try {
+                storing.run();
+            } catch (IOException | RuntimeException | Error e) {
+                failure = asFailure(e);
+                writes.schedule(0);
+            }
+            checkpointInProgress = 0;
+        }
     }
 
     private void verify() throws IOException {
@@ -622,16 +656,21 @@ public final class FileStore implements Store, AutoCloseable {
         }
     }
 
-    private void takeCheckpoint() throws IOException {
+    /** Notes where the files end, and returns the work that stores this. */
+    private FollowUp prepareCheckpoint() throws IOException {
         writtenSinceCheckpoint = false;
-        if (checkpoint != null) {
-            checkpointCount++;
-            List<JournalChange> changes = lengths.update(journals);
-            changes.add(checkpointFact());
-            journal(FACTS).append(changes);
-            checkpoint.advance(number, checkpointCount);
-            journal(FACTS).preallocate(meter);
+        if (checkpoint == null) {
+            return FollowUp.NONE;
         }
+        checkpointCount++;
+        List<JournalChange> changes = lengths.update(journals);
+        changes.add(checkpointFact());
+        Journal file = journal(FACTS);
+        return () -> {
+            file.append(changes);
+            checkpoint.advance(number, checkpointCount);
+            file.preallocate(meter);
+        };
     }
 
     private JournalChange checkpointFact() {

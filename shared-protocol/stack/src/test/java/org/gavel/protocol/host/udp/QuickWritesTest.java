@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.gavel.protocol.host.DatagramReceiver;
+import org.gavel.protocol.host.disk.Checkpoint;
 import org.gavel.protocol.host.disk.FileStore;
 import org.gavel.protocol.host.disk.Fsync;
 import org.gavel.protocol.identity.Address;
@@ -38,9 +39,12 @@ class QuickWritesTest implements DatagramReceiver {
     }
 
     @TempDir
+    private Path folder;
+
     private Path directory;
 
     private final AtomicReference<Mishap> nextMishap = new AtomicReference<>();
+    private final AtomicReference<Mishap> nextMishapOfFacts = new AtomicReference<>();
     private final Semaphore diskContinues = new Semaphore(0);
     private final BlockingQueue<Address> heard = new LinkedBlockingQueue<>();
     private final BlockingQueue<IOException> failures = new LinkedBlockingQueue<>();
@@ -51,11 +55,13 @@ class QuickWritesTest implements DatagramReceiver {
 
     @BeforeEach
     void start() throws IOException {
+        directory = folder.resolve("logs");
+        Checkpoint checkpoint = Checkpoint.open(folder, List.of(), this::force);
         UdpHostSettings settings = UdpHostSettings.of(BindAddress.resolve("loopback"), 1_024)
                 .withListenDiscovery(false)
                 .withDaemon(true);
         DurableState.Source source = hostThread -> {
-            store = FileStore.open(directory, null, this::force, hostThread, damage -> {}, failures::add);
+            store = FileStore.open(directory, checkpoint, this::force, hostThread, damage -> {}, failures::add);
             return store;
         };
         host = UdpHost.open(settings, new DurableState(source, 1)).start(this);
@@ -69,9 +75,11 @@ class QuickWritesTest implements DatagramReceiver {
         store.close();
     }
 
-    /** This disk takes no time, and has its mishaps only on the host's thread. */
+    /** This disk takes no time, and has its mishaps only on the host's thread and in a checkpoint. */
     private void force(Path path, FileChannel channel, boolean withLength) throws IOException {
-        Mishap mishap = Thread.currentThread().getName().startsWith("gavel-host") ? nextMishap.getAndSet(null) : null;
+        Mishap mishap = Thread.currentThread().getName().startsWith("gavel-host")
+                ? nextMishap.getAndSet(null)
+                : path.endsWith(FileStore.FACTS_FILE) ? nextMishapOfFacts.getAndSet(null) : null;
         if (mishap != null) {
             mishap.happen();
         }
@@ -104,8 +112,12 @@ class QuickWritesTest implements DatagramReceiver {
 
     /** Writes one entry after another until the host's thread meets the mishap, and returns that write. */
     private CompletableFuture<Void> writeUntil(Mishap mishap) throws Exception {
+        return writeUntil(nextMishap, mishap);
+    }
+
+    private CompletableFuture<Void> writeUntil(AtomicReference<Mishap> next, Mishap mishap) throws Exception {
         CompletableFuture<Void> began = new CompletableFuture<>();
-        nextMishap.set(() -> {
+        next.set(() -> {
             began.complete(null);
             mishap.happen();
         });
@@ -129,6 +141,31 @@ class QuickWritesTest implements DatagramReceiver {
 
     private static List<Long> upTo(long index) {
         return LongStream.rangeClosed(1, index).boxed().toList();
+    }
+
+    @Test
+    void shouldLoseNothingThatIsWrittenWhileACheckpointHangs() throws Exception {
+        writeUntil(nextMishapOfFacts, diskContinues::acquireUninterruptibly);
+        CompletableFuture<Void> fact = new CompletableFuture<>();
+        write();
+        host.execute(() -> store.storeFact("colour", "red", () -> fact.complete(null)));
+        CompletableFuture<Void> last = write();
+
+        assertThat(ask(store::writeInProgress)).isNotZero();
+        assertThat(fact).isNotDone();
+        diskContinues.release();
+
+        CompletableFuture.allOf(fact, last).get();
+        assertThat(entriesAfterRestart()).isEqualTo(upTo(lastIndex));
+    }
+
+    @Test
+    void shouldReportAFailedCheckpoint() throws Exception {
+        writeUntil(nextMishapOfFacts, () -> {
+            throw new IOException("the disk is full");
+        });
+
+        assertThat(failures.take()).hasMessage("the disk is full");
     }
 
     @Test
