@@ -41,8 +41,8 @@ import org.slf4j.LoggerFactory;
 
 /** Runs one server node as a process: opens its data folder and sockets, reports its status, and shuts it down. */
 public final class NodeProcess {
-    /** Limits a graceful shutdown, so that the process exits within 3 s of SIGTERM. */
-    private static final long SHUTDOWN_TIMEOUT_MS = AuctioneerExit.STAY_MS_MAX + 400;
+    /** Limits a graceful shutdown, so that the process exits within 1 s of SIGTERM unless an auctioneer stays. */
+    private static final long SHUTDOWN_TIMEOUT_MS = 500;
     /** The exit code that a shell reports after SIGKILL, so that an injected kill looks like any other. */
     private static final int KILLED = 137;
 
@@ -339,10 +339,17 @@ public final class NodeProcess {
     }
 
     private static void shutDownGracefully(UdpHost host, ServerNode node) {
+        CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch sent = new CountDownLatch(1);
         try {
-            host.execute(() -> node.shutDown(() -> host.afterFlush(sent::countDown)));
-            sent.await(SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            host.execute(() -> {
+                begun.countDown();
+                node.shutDown(() -> host.afterFlush(sent::countDown));
+            });
+            // A paused node does not even begin.
+            if (begun.await(SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+                sent.await(AuctioneerExit.STAY_MS_MAX + SHUTDOWN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (RejectedExecutionException e) {

@@ -12,7 +12,7 @@ import org.gavel.protocol.identity.Uid;
 /** Connects a node's process to its web server. Only this class of the runtime makes Java load the web packages. */
 final class WebServerLink implements AutoCloseable {
     private static final long ADDRESS_PERIOD_MS = 1_000;
-    /** Limits the shutdown, so that the process exits within 1 s of SIGTERM. */
+    /** Limits the shutdown, so that the page does not hold up the exit. */
     private static final long SHUTDOWN_TIMEOUT_MS = 500;
 
     private final UdpHost host;

@@ -42,7 +42,7 @@ class CalmLinkTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldDoSoAsSoonAsTheNodesHaveWarmedUpHoweverSlowTheirStartWas(long seed) {
-        startAuction(seed, 7, Faults.NONE);
+        startAuction(new SimulatedCluster(seed).onOneMachine(), 7, Faults.NONE);
         cluster.alive().forEach(node -> node.host.pause(700));
         cluster.run(2_000);
         cluster.alive().forEach(node -> node.host.execute(node.node::onWarmedUp));
@@ -68,6 +68,39 @@ class CalmLinkTest {
         cluster.run(PAST_START_UP_MS);
 
         assertThat(survivesAStall()).isTrue();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldKeepAnAuctioneerThatStallsOnAQuickLinkThatHasJustLostDatagrams(long seed) {
+        startAuction(seed, 7, Faults.NONE);
+        cluster.run(PAST_START_UP_MS);
+        cluster.net.faults(Faults.NONE.withLoss(20));
+        for (int i = 0; i < 100; i++) {
+            bid();
+            cluster.run(100);
+        }
+        cluster.net.faults(Faults.NONE);
+        cluster.run(10_000);
+
+        assertThat(survivesAStall()).isTrue();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldNotTakeTheRestartOfACrashedNodeForAFalseSuspicion(long seed) {
+        startAuction(new SimulatedCluster(seed).onOneMachine(), 5, Faults.NONE);
+        cluster.run(PAST_START_UP_MS);
+        Running crashed = cluster.active(LAMP);
+        crashed.host.crash();
+        bid();
+        cluster.restartWithDisk(crashed);
+        cluster.run(PAST_START_UP_MS);
+        bid();
+
+        cluster.active(LAMP).host.pause(60_000);
+
+        assertThat(bid()).isLessThan(QUICK_FAILOVER_MS);
     }
 
     @ParameterizedTest
@@ -103,11 +136,15 @@ class CalmLinkTest {
     }
 
     private void startAuction(long seed, int nodes, Faults network) {
-        cluster = new SimulatedCluster(seed).lasting();
+        startAuction(new SimulatedCluster(seed), nodes, network);
+    }
+
+    private void startAuction(SimulatedCluster fresh, int nodes, Faults network) {
+        cluster = fresh.lasting();
         cluster.net.faults(network);
         bidder = cluster.bidder("bidder");
         cluster.sellLamp(nodes, 3_600_000, bidder);
-        cluster.run(370 * (seed % 8));
+        cluster.run(370 * (cluster.net.seed() % 8));
         cents = cluster.minimumCents(LAMP);
     }
 

@@ -346,7 +346,7 @@ public final class FailureDetector {
         }
         peer.repeatedProbes = 0;
         peer.everHeard = true;
-        if (peer.suspicion != null && (peer.suspicion.isExhausted() || peer.health.isDead())) {
+        if (peer.death == null ? peer.suspicion != null && peer.suspicion.isExhausted() : !peer.death.crashed()) {
             patience.onFalseSuspicion(host.nowMs() - peer.suspicion.beganMs);
         }
         if (acquit(peer)) {

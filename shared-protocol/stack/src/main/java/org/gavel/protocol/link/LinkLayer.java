@@ -380,7 +380,7 @@ public final class LinkLayer implements Links, DatagramReceiver {
     @Override
     public boolean isWired(NodeRef peer) {
         Link link = links.find(peer.peer());
-        return link != null && link.send.roundTrip.isWired(host.staysHere(peer.address()));
+        return link != null && link.send.roundTrip.isWired(host.staysHere(peer.address()), host.nowMs());
     }
 
     @Override

@@ -10,11 +10,15 @@ final class RoundTrip {
 
     /** A round trip between two stations on Wi-Fi takes longer than this. */
     private static final long WIRE_NS = 2_000_000;
+    /** A cable loses nothing for this long. */
+    private static final long LOSSLESS_MS = 60_000;
 
     private final LinkSettings settings;
     private long smoothedNs;
     private long variationNs;
     private long lastNs;
+    /** When the link last recovered from a resend. */
+    private long recoveredMs = Long.MIN_VALUE / 2;
     private long leastNs = Long.MAX_VALUE;
     private long timerMs;
     private int backoff;
@@ -29,6 +33,7 @@ final class RoundTrip {
     void sample(long ns, long nowMs) {
         sampledMs = nowMs;
         lastNs = ns;
+        recoveredMs = backoff > 0 ? nowMs : recoveredMs;
         leastNs = Math.min(leastNs, ns);
         if (smoothedNs == 0) {
             smoothedNs = Math.max(1, ns);
@@ -66,8 +71,9 @@ final class RoundTrip {
     }
 
     /** Most samples include the wait for an acknowledgement, so only the least one shows the medium. The last one shows a change. */
-    boolean isWired(boolean isOnThisMachine) {
-        return (isOnThisMachine || leastNs < WIRE_NS) && lastNs < 2 * settings.ackDelayMs() * 1_000_000;
+    boolean isWired(boolean isOnThisMachine, long nowMs) {
+        boolean isCable = leastNs < WIRE_NS && nowMs - recoveredMs >= LOSSLESS_MS;
+        return (isOnThisMachine || isCable) && lastNs < 2 * settings.ackDelayMs() * 1_000_000;
     }
 
     long smoothedMicros() {

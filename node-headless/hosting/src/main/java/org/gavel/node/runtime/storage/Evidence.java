@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** What a file system offers to tell a file from its copy. Do not rename a constant, because files store the names. */
 enum Evidence {
@@ -21,6 +22,22 @@ enum Evidence {
 
     private static final Set<String> WITH_STABLE_INODES =
             Set.of("ext2", "ext3", "ext4", "xfs", "btrfs", "f2fs", "zfs", "tmpfs", "apfs", "hfs");
+
+    private static final Pattern OF_NETWORKS =
+            Pattern.compile("nfs\\d?|cifs|smb\\w*|(fuse\\.)?(sshfs|glusterfs)|afs|ceph|lustre|9p|virtiofs|vboxsf");
+
+    /** Returns whether the file lies on a drive that other computers may use too. */
+    static boolean isOnNetwork(Path file) {
+        try {
+            return isOfNetwork(Files.getFileStore(file).type());
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    static boolean isOfNetwork(String fileSystemType) {
+        return OF_NETWORKS.matcher(fileSystemType).matches();
+    }
 
     /** Returns what the file system of this file offers. */
     static Evidence at(Path file) {

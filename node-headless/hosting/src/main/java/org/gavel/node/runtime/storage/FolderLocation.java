@@ -68,7 +68,7 @@ public record FolderLocation(String machine, String path, long madeUs) {
 
     /** Returns whether machines that were cloned from one image, with its system ID, may share this folder. */
     public static boolean maySeeClones(Path folder) {
-        return Evidence.at(folder) == Evidence.HINTS && !systemId().isEmpty();
+        return Evidence.isOnNetwork(folder) && !systemId().isEmpty();
     }
 
     /**

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /** Reads the output of node processes, and stops them through their input. */
 final class Pipes {
-    /** A node shuts down within 1 s unless it is frozen. After this time it is killed. */
+    /** A node shuts down within this time unless it is frozen, and is otherwise killed. */
     private static final long TIMEOUT_MS = 3_000;
 
     private Pipes() {}

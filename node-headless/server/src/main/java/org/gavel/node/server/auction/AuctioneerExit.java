@@ -50,7 +50,10 @@ public final class AuctioneerExit {
 
     private List<NodeRef> voters() {
         AuctionGroup auction = auctions.current();
-        return auction == null || !auction.group().isServing()
+        // A hosted event does not replace a silent voter.
+        return auction == null
+                        || !auction.group().isServing()
+                        || context.policy().keepsSilentVoters()
                 ? List.of()
                 : auction.group().committedConfiguration().acceptors().stream()
                         .map(Acceptor::node)
