@@ -108,7 +108,7 @@ final class Sides {
         }
         boolean crashed = all.stream().anyMatch(node -> node.cause() != DownCause.SHUT_DOWN);
         return (crashed ? "All nodes have stopped. " : "All nodes were shut down. ")
-            + (ring.remedy().giveUp() ? "Too many logs are lost for a restart to help. Only nodes that run with --data keep their logs." : "Start them again to continue.");
+            + (ring.remedy().giveUp() ? "Too many logs are lost for a restart to help. Nodes that run with --no-data keep no logs." : "Start them again to continue.");
     }
 
     private static String powerOff(PowerView power, boolean allOff, int all) {

@@ -117,7 +117,7 @@ class LabTroubleTest {
         assertThat(watch(15_000)).noneMatch(line -> line.contains("Start them again"));
         assertThat(news())
                 .containsExactly("All nodes were shut down. Too many logs are lost for a restart to help."
-                        + " Only nodes that run with --data keep their logs.");
+                        + " Nodes that run with --no-data keep no logs.");
     }
 
     @ParameterizedTest

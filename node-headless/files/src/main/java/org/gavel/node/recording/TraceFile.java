@@ -113,7 +113,7 @@ public final class TraceFile {
         } catch (MalformedException e) {
             throw new IOException(
                     file + ", line " + number + ": " + e.getMessage()
-                            + "; to create a recording, use 'Export, Trace as JSON lines' in the desktop app",
+                            + "; to create a recording, use 'Export, Recording as JSON lines' in the desktop app",
                     e);
         }
     }

@@ -17,7 +17,7 @@ class CalmLinkTest {
     /** A pause of this length outlasts the short patience, but not the long one. */
     private static final long STALL_MS = 480;
 
-    private static final long QUICK_FAILOVER_MS = 450;
+    private static final long QUICK_FAILOVER_MS = 400;
 
     private SimulatedCluster cluster;
     private Bidder bidder;

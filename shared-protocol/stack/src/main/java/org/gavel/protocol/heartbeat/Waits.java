@@ -116,7 +116,7 @@ public record Waits(HeartbeatSettings settings, int members, long roundTripMs, l
      * @param peerLatenessMs how late its replies have been in the last seconds
      */
     long calmPatienceMs(long peerLatenessMs) {
-        return Math.max(WAIT_MS_MIN, settings.periodMs() / 8) + 2 * Math.max(latenessMs, peerLatenessMs);
+        return Math.max(WAIT_MS_MIN, settings.periodMs() / 10) + 2 * Math.max(latenessMs, peerLatenessMs);
     }
 
     /** Returns the length of a round of probes for an overdue answer. */

@@ -10,6 +10,7 @@ import org.gavel.node.client.Waiting;
 import org.gavel.node.runtime.launcher.JvmLauncher;
 import org.gavel.node.runtime.supervisor.LocalNode;
 import org.gavel.node.runtime.supervisor.NodeFailedException;
+import org.gavel.node.server.api.FaultHandler;
 import org.gavel.node.verification.linearizability.HistoryRecorder;
 import org.gavel.node.verification.linearizability.Terms;
 import org.gavel.protocol.client.ItemInfo;
@@ -113,8 +114,9 @@ final class Bench {
         if (settings.freeze()) {
             group.freeze(active, TAKE_OVER_MS);
         }
-        long killedAtMs = System.currentTimeMillis();
-        long killedNs = System.nanoTime();
+        long delayMs = settings.freeze() ? FaultHandler.START_DELAY_MS : 0;
+        long killedAtMs = System.currentTimeMillis() + delayMs;
+        long killedNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delayMs);
         if (!settings.freeze()) {
             victim.kill();
         }

@@ -162,7 +162,7 @@ final class BenchGroup implements AutoCloseable {
         }
     }
 
-    /** Returns when the node has acknowledged the command, which it does just before it freezes. */
+    /** Returns when the node has acknowledged the command, which it does a fixed time before it freezes. */
     void freeze(Uid uid, long forMs) throws InterruptedException {
         Waiting.on(operator.fault(uid.toString(), "pause", forMs));
     }

@@ -28,7 +28,7 @@ import org.gavel.protocol.wire.Worded;
  */
 public final class FaultHandler {
     /** A fault starts after this delay, so that its acknowledgement and the next batch of trace events leave first. */
-    private static final long START_DELAY_MS = 60;
+    public static final long START_DELAY_MS = 60;
 
     private record Running(InjectedFault fault, long untilMs) {}
 
