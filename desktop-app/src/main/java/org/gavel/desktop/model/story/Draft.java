@@ -93,7 +93,10 @@ final class Draft {
         step(stage, headline, detail, events, events.stream().map(message).toList());
     }
 
-    /** Adds a step, unless no event reports it. A node's message to itself is not drawn. */
+    /**
+     * Adds a step, unless no event reports it. A message has no arrow if a node sends it to itself, or if the app has
+     * never heard one of its ends.
+     */
     void step(Stage stage, String headline, String detail, List<TraceEvent> events, List<Transfer> transfers) {
         if (events.isEmpty()) {
             return;
@@ -108,22 +111,26 @@ final class Draft {
                 events,
                 List.of(),
                 new Step.Cast(Set.of(), notes, List.of())));
+        ClusterView drawn = withEndsOf(transfers);
         frames.add(new Story.Frame(
-                withEndsOf(transfers),
+                drawn,
                 outsiders,
                 transfers.stream()
                         .filter(one -> !one.from().equals(one.to()))
+                        .filter(one -> hasPlace(one.from(), drawn) && hasPlace(one.to(), drawn))
                         .distinct()
                         .toList()));
+    }
+
+    private boolean hasPlace(Uid end, ClusterView view) {
+        return end.isNobody() || clients.containsKey(end) || view.node(end).isPresent();
     }
 
     /** A node may send its first messages before the app has heard of it. */
     private ClusterView withEndsOf(List<Transfer> transfers) {
         List<NodeView> missing = transfers.stream()
                 .flatMap(transfer -> Stream.of(transfer.from(), transfer.to()))
-                .filter(end -> !end.isNobody()
-                        && !clients.containsKey(end)
-                        && picture.node(end).isEmpty())
+                .filter(end -> !hasPlace(end, picture))
                 .distinct()
                 .flatMap(end ->
                         views.first(picture.nowMs(), view -> view.node(end).isPresent()).node(end).stream())

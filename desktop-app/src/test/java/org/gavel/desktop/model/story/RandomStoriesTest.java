@@ -67,6 +67,12 @@ class RandomStoriesTest {
         play(seed, 7, 14);
     }
 
+    /** With this seed, a node becomes a follower before the app has heard it. */
+    @Test
+    void shouldDrawNoArrowToANodeThatTheAppHasNotHeard() {
+        play(142_100_298, 7, 14);
+    }
+
     @Test
     @Tag("release")
     void shouldDoSoAtTenTimesTheSize() {
