@@ -414,13 +414,17 @@ public final class Ledger {
     public ResultRow row(String saleId, String lot) {
         boolean only = lot.isBlank() && sale(saleId).single();
         String[] parts = lot.strip().split("/", 2); // A purchase, such as 2/7, begins with its lot's number.
-        parts[0] = LotNumbers.resolve(
-                parts[0], rows(saleId).stream().map(one -> one.lot().split("/", 2)[0]));
+        parts[0] = LotNumbers.resolve(parts[0], rows(saleId).stream().map(one -> withoutPurchase(one.lot())));
         String number = parts[0] + (parts.length > 1 ? "/" + Digits.toAscii(parts[1]) : "");
         return rows(saleId).stream()
                 .filter(one -> only || one.lot().equalsIgnoreCase(number))
                 .findFirst()
                 .orElseThrow(() -> new LedgerException(LedgerException.Kind.UNKNOWN_LOT, whyNoRow(saleId, number)));
+    }
+
+    private static String withoutPurchase(String lot) {
+        int slash = lot.indexOf('/');
+        return slash < 0 ? lot : lot.substring(0, slash);
     }
 
     /** Returns a sale's title. Sales that share one, such as a rehearsal and the real sale, are numbered. */

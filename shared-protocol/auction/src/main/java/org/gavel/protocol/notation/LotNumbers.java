@@ -17,17 +17,21 @@ public final class LotNumbers {
 
     /** Returns 002 for 2 or #2, unless 2 is listed too. If no number fits, or several do, it returns what was typed. */
     public static String resolve(String typed, Stream<String> numbers) {
-        List<String> listed = numbers.distinct().toList();
+        List<String> listed = numbers.toList();
         String text = typed.strip();
-        return Stream.of(text, text.replaceFirst("^#\\s*", ""))
-                .flatMap(spelling -> listed.stream().filter(spelling::equalsIgnoreCase))
-                .findFirst()
-                .orElseGet(() -> {
-                    List<String> alike = listed.stream()
-                            .filter(number -> isAlike(number, text))
-                            .toList();
-                    return alike.size() == 1 && !text.isEmpty() ? alike.get(0) : text;
-                });
+        for (String spelling : List.of(text, text.replaceFirst("^#\\s*", ""))) {
+            for (String number : listed) {
+                if (spelling.equalsIgnoreCase(number)) {
+                    return number;
+                }
+            }
+        }
+        String meant = unpadded(text);
+        List<String> alike = listed.stream()
+                .filter(number -> unpadded(number).equals(meant))
+                .distinct()
+                .toList();
+        return alike.size() == 1 && !text.isEmpty() ? alike.get(0) : text;
     }
 
     /**

@@ -1,5 +1,6 @@
 package org.gavel.node.cli.ledger;
 
+import java.util.List;
 import org.gavel.node.cli.command.BidderCommand;
 import org.gavel.node.cli.command.Question;
 import org.gavel.node.client.AuctionHouse;
@@ -31,7 +32,11 @@ abstract class EntryCommand extends BidderCommand {
     }
 
     Ledger record(AuctionHouse house, Change change) {
-        Ledger after = await(house.record(change, reason.strip()));
+        return record(house, List.of(change));
+    }
+
+    Ledger record(AuctionHouse house, List<Change> changes) {
+        Ledger after = await(house.recordAll(changes, reason.strip()));
         completeness.onRecorded();
         return after;
     }

@@ -12,6 +12,7 @@ import org.gavel.node.lists.LotsFileException;
 import org.gavel.node.options.CliException;
 import org.gavel.node.options.ExitCode;
 import org.gavel.node.system.SystemText;
+import org.gavel.protocol.client.ClientException;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Change;
 import org.gavel.protocol.ledger.Ledger;
@@ -20,6 +21,9 @@ import org.gavel.protocol.money.AmountNotation;
 
 /** Enters a file of paper bids for {@code correct --paper}. */
 final class PaperEntry {
+    /** The ledger is read once for this many entries, because reading a large one takes longer than recording. */
+    private static final int BATCH = 50;
+
     private PaperEntry() {}
 
     /** Records nothing unless every line can be read. Repeating the command changes nothing more. */
@@ -41,11 +45,27 @@ final class PaperEntry {
         if (latest.hasDoubtsBeyond(bids)) {
             command.confirm(latest);
         }
-        latest.corrections().forEach(change -> command.recordAndShow(house, change));
+        List<Change> corrections = latest.corrections();
+        for (int from = 0; from < corrections.size(); from += BATCH) {
+            record(command, house, corrections.subList(from, Math.min(corrections.size(), from + BATCH)));
+        }
         List<Change> losing = latest.losingBids();
         if (!losing.isEmpty()) {
             await(house.recordAll(losing, command.reason.strip()));
         }
+    }
+
+    private static void record(EntryCommand command, AuctionHouse house, List<Change> batch) {
+        Ledger after;
+        try {
+            after = command.record(house, batch);
+        } catch (ClientException e) {
+            if (batch.size() > 1) {
+                command.notice("further bids may have been recorded; enter the sheet again to record the rest");
+            }
+            throw e;
+        }
+        batch.forEach(change -> command.show(after, change));
     }
 
     private static PaperSheet read(Path paper, String currency) {
