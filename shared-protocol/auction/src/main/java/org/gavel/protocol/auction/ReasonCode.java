@@ -110,7 +110,7 @@ public enum ReasonCode {
     UNKNOWN_GUEST("unknown-guest", "the auctioneer does not know this guest yet; try again in a moment"),
 
     // Commands of a clerk
-    CLERKS_ONLY("clerks-only", "only a clerk can use '{0}'; enter 'clerk' to become one, which everyone will see"),
+    CLERKS_ONLY("clerks-only", "only a clerk can use '{0}'; enter 'desk' to become one, which everyone will see"),
     UNKNOWN_SALE_COMMAND("unknown-sale-command", "unknown command; 'help' lists the commands of a sale"),
     TOO_MANY_CLERKS("too-many-clerks", "this sale already has the maximum of {0} clerks"),
     DESK_CLOSED("desk-closed", "the organiser has closed the desk; join the sale, and ask a clerk to admit you"),

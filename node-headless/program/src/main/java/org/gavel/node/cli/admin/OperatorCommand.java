@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "operator",
         description = {
-            "Makes you an operator of a secured cluster. Such a cluster then accepts faults, forget, recover, release, move-name, erase-names and clerk commands from operators only.",
+            "Makes you an operator of a secured cluster. Such a cluster then accepts faults, forget, recover, release, move-name, erase-names and clerk commands only from operators, and from the clerks whom they admit.",
             "Your private key is created when first needed and stays on this machine. The public key is added to the passphrase file. Start or restart every node with that file."
         },
         footer = {

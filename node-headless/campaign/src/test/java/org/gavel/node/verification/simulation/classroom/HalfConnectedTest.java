@@ -6,14 +6,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.gavel.node.server.DatagramCount;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.protocol.host.simulation.Sent;
 import org.gavel.protocol.identity.NodeRef;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.identity.ViewId;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.trace.TraceEvent;
+import org.gavel.protocol.wire.DatagramCodec;
+import org.gavel.protocol.wire.DatagramHeader;
+import org.gavel.protocol.wire.MalformedException;
 import org.gavel.protocol.wire.Message;
+import org.gavel.protocol.wire.MessageCodec;
 import org.gavel.protocol.wire.MessageType;
 import org.gavel.testing.TestProfile;
 import org.gavel.testing.TestSeed;
@@ -111,6 +118,64 @@ class HalfConnectedTest {
 
         assertThat(world.runUntil(() -> world.manager() != null, 15_000)).isTrue();
         assertThat(count("nominated", nominee.uid())).isEqualTo(2);
+    }
+
+    /** A node with a newer view usually refuses, and starts the election itself. One that stands back starts none. */
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldGrantThePreVoteOfAnOlderViewOnlyWhileItStandsBack(long seed) {
+        settle(0, seed);
+        List<SimulatedNode> others = room.idleNodesByFallingId();
+        SimulatedNode nominee = others.get(0);
+        others.stream().skip(1).forEach(other -> other.election().replacePreVote(start -> {}));
+        losePrepares(nominee);
+        room.manager().kill();
+
+        awaitFailedFailover(nominee);
+        assertThat(grantsAnOlderView(nominee, others.get(1))).isFalse();
+
+        // It now becomes half-connected while it is still a candidate, because it cannot begin another attempt.
+        world.network()
+                .dropWhen(
+                        sent -> sent.from() == nominee.host() && DatagramCount.beginsWith(sent, MessageType.PRE_VOTE));
+        others.stream().skip(2).forEach(other -> world.cut(nominee.host(), other.host()));
+        assertThat(world.runUntil(nominee.election()::isHalfConnected, 8_000)).isTrue();
+        assertThat(nominee.election().status().candidate()).isTrue();
+        assertThat(grantsAnOlderView(nominee, others.get(1))).isTrue();
+    }
+
+    private void awaitFailedFailover(SimulatedNode nominee) {
+        long before = count("take-over-failed", nominee.uid());
+        assertThat(world.runUntil(() -> count("take-over-failed", nominee.uid()) > before, 15_000))
+                .isTrue();
+    }
+
+    private boolean grantsAnOlderView(SimulatedNode voter, SimulatedNode asker) {
+        long nonce = world.nowMs();
+        ViewId view = voter.election().status().view();
+        Message question = new Message.PreVote(
+                nonce,
+                new ViewId(view.foundation(), view.epoch(), view.number() - 1),
+                voter.inside().ringGroup().highestEpoch(),
+                asker.inside().ringGroup().logId());
+        List<Boolean> answers = new ArrayList<>();
+        world.network().onSend(sent -> sent.from() == voter.host(), sent -> messagesOf(sent)
+                .filter(message -> message instanceof Message.PreVoteReply reply && reply.nonce() == nonce)
+                .forEach(reply -> answers.add(((Message.PreVoteReply) reply).granted())));
+        voter.host().execute(() -> voter.election().onMessage(asker.self(), question));
+        assertThat(world.runUntil(() -> !answers.isEmpty(), 1_000)).isTrue();
+        return answers.get(0);
+    }
+
+    private static Stream<Message> messagesOf(Sent sent) {
+        try {
+            return DatagramCodec.header(sent.datagram(), sent.length()).has(DatagramHeader.FRAGMENT)
+                    ? Stream.empty()
+                    : new MessageCodec()
+                            .decodeAll(sent.datagram(), sent.length()).stream().map(one -> one.message());
+        } catch (MalformedException e) {
+            throw new AssertionError(e);
+        }
     }
 
     private void losePrepares(SimulatedNode nominee) {
