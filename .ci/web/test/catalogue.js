@@ -2,7 +2,10 @@ import { readFileSync } from "node:fs";
 import { locale } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/locale.js";
 import { splitVerbatim } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/text.js";
 
-const FOLDER = new URL("../../../node-headless/files/src/main/resources/org/gavel/node/text/language/", import.meta.url);
+const FOLDER = new URL(
+  "../../../node-headless/files/src/main/resources/org/gavel/node/text/language/",
+  import.meta.url,
+);
 const ENGLISH = locale.numberStyle;
 
 export const catalogue = (code) => JSON.parse(readFileSync(new URL(code + ".json", FOLDER), "utf8"));

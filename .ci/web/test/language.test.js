@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { chooseLocale } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/language.js";
-import { formatMoney, parseMoney } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/money.js";
+import {
+  formatMoney,
+  parseMoney,
+} from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/money.js";
 import { formatDuration, t } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/locale.js";
 import { shown, speak } from "./catalogue.js";
 

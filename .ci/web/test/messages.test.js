@@ -66,7 +66,10 @@ const ofLedger = (entry, kind, more = {}) => ({
 });
 
 test("every kind of the API has words", () => {
-  const file = new URL("../../../node-headless/server/src/main/resources/org/gavel/node/web/openapi.json", import.meta.url);
+  const file = new URL(
+    "../../../node-headless/server/src/main/resources/org/gavel/node/web/openapi.json",
+    import.meta.url,
+  );
   for (const kind of JSON.parse(readFileSync(file, "utf8")).components.schemas.NewsItem.properties.kind.enum) {
     const banner = openPage()([ofSale(1, kind, { amountCents: 100 })], RIVAL);
     assert.match(banner, /^banner \w+: [A-Z]/, kind);

@@ -1,7 +1,10 @@
 import { readFileSync } from "node:fs";
 import assert from "node:assert/strict";
 import test from "node:test";
-import { formatMoney, parseMoney } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/money.js";
+import {
+  formatMoney,
+  parseMoney,
+} from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/money.js";
 import { shown, speak } from "./catalogue.js";
 
 test.beforeEach(() => speak("en"));

@@ -1,7 +1,10 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { EventParser } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/event-parser.js";
-import { formatLink, parseLink } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/router.js";
+import {
+  formatLink,
+  parseLink,
+} from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/router.js";
 import { parseJson } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/text.js";
 
 test("users' text cannot reorder its surroundings", () => {
