@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
  * each, and {@code -Dgavel.faults=KILL,ONE_WAY} limits the labs to these faults. Outside a review and the profile
  * {@code full}, it checks only the smaller window and a sample of the faults.
  */
-@Tag("ci")
+@Tag("release")
 class LegibleScreensTest {
     private static final int WIDTH = 1_366;
     private static final int HEIGHT = 768;
@@ -87,7 +87,6 @@ class LegibleScreensTest {
     }
 
     @Test
-    @Tag("release")
     void shouldFitAnEvent() {
         settings.addAll(List.of(SMALLEST, LARGEST_TEXT));
         EventTour.run(WIDTH, HEIGHT, Sample.LONG, (state, app) -> check("event-" + state, app, app.scene(), () -> {}));
@@ -143,7 +142,6 @@ class LegibleScreensTest {
     }
 
     @Test
-    @Tag("release")
     void shouldFitThirtyNodes() {
         lab(30);
     }

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Presses random controls and keys on every screen of a simulation. Nothing may throw, the window must keep updating,
  * and the focus must stay in sight. {@code -Dgavel.seed} is the first seed, and {@code -Dgavel.seeds} their number.
  */
-@Tag("ci")
+@Tag("release")
 class RandomUseTest {
     private static final int ACTIONS_PER_SCREEN = 20;
     private static final int ACTIONS_TOLD = 12;

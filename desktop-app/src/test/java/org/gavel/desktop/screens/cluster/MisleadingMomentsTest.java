@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Constructs the moments that a teacher steers towards. {@link WatchingUser} also checks every frame of them. */
-@Tag("ci")
+@Tag("release")
 class MisleadingMomentsTest {
     private static final String LAMP = "lamp-1";
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Does the tasks of the worksheet's part 6 in their order, and checks its model answers. */
-@Tag("ci")
+@Tag("release")
 class WorksheetOnRealNodesTest {
     private static final long BID_CENTS = 50_00;
 

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * compares every frame, every result card and {@code explain} with what the simulated nodes really did. A second kind
  * of sequence has the faults of a lab of three machines, and also checks the bid panel.
  */
-@Tag("ci")
+@Tag("release")
 class FaultSequenceTest {
     private static final String AUCTION = "lamp-1";
     private static final int FAULTS = 5;

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests how the app shows a broken rule. */
-@Tag("ci")
+@Tag("release")
 class RuleRunTest {
     private static final BrokenRule RULE = BrokenRule.named("answer-at-once").orElseThrow();
 

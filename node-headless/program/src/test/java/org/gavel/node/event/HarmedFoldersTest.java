@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Harms each file of a computer's real folder in each way, in events of one, two and three computers. The event must
  * work again, and may lose only what the organiser was warned of.
  */
-@Tag("ci")
+@Tag("release")
 class HarmedFoldersTest {
     private static final String SALE = "lamp-1";
     private static final long EARLIER_CENTS = 100_000;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Captures a real failover, and reads it with tshark and the dissector. */
-@Tag("ci")
+@Tag("release")
 class DissectorIT {
     private static final Path DISSECTOR =
             Path.of("../../docs/examples/gavel.lua").toAbsolutePath();

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Repeatedly kills all nodes, which are real processes with real disks, while bids flow (protocol.md section 7). */
-@Tag("ci")
+@Tag("release")
 class PowerCutIT {
     private static final int NODES = 4;
     private static final int CUTS = 2;

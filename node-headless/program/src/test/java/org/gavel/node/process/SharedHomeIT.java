@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs an event on two computers that have their own machine IDs, and one home folder. */
-@Tag("ci")
+@Tag("release")
 class SharedHomeIT {
     /** {@code ip netns exec} gives each command its own mounts. */
     private static final String AS_MACHINE = "for file in /etc/machine-id /var/lib/dbus/machine-id; do"

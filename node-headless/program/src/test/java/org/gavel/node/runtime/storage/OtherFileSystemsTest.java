@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Restores and renames data folders on real mounts, in a private mount namespace. Here, ramfs stands for the file
  * systems that Gavel does not know.
  */
-@Tag("ci")
+@Tag("release")
 @EnabledOnOs(OS.LINUX)
 class OtherFileSystemsTest {
     /** Without {@code userxattr}, an unprivileged mount refuses to rename a folder, and {@code mv} copies it. */

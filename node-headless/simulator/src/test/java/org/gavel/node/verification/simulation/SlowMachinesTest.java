@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes with a twentieth of a core serve a bid a second, and the polls of four web nodes. */
-@Tag("ci")
+@Tag("release")
 class SlowMachinesTest {
     private static final int NODES = 6;
     private static final int WEB_NODES = 4;

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Constructs the situations in which an event must work because most of its computers can talk. */
-@Tag("ci")
+@Tag("release")
 class EventVotersTest {
     private static final long RESUME_MS = 5_000;
 
