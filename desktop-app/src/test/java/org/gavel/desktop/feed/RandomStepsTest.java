@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("ci")
+@Tag("release")
 class RandomStepsTest {
     private static final int MOVES = 40;
 

@@ -74,6 +74,7 @@ class ManualIT {
         follow(README, Page.steps(README));
     }
 
+    @Tag("release")
     @ParameterizedTest
     @MethodSource("guides")
     void shouldRunAGuideAsPrinted(String page) throws Exception {

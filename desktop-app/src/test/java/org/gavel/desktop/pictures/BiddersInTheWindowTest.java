@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Watches the multicast to bidders on a laptop's screen. {@code -Dgavel.review=FOLDER} saves the pictures. */
-@Tag("ci")
+@Tag("release")
 class BiddersInTheWindowTest {
     private static final String PANEL = "#" + ClusterIds.DELIVERIES;
     private static final String LEAVE = "ring-bid-leave";

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * Follows a manager that is also an auctioneer, as the demo has after a few kills. {@code -Dgavel.review=FOLDER} saves
  * screenshots.
  */
-@Tag("ci")
+@Tag("release")
 class BothRolesTest {
     private static final String LAMP = "lamp-1";
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
 /** Settles disputes and removes a joker on a simulated cluster. {@code -Dgavel.review=FOLDER} saves screenshots. */
-@Tag("ci")
+@Tag("release")
 class HistoryScreensTest {
     private final Studio studio = new Studio(1_366, 768);
     private final AuctionHouse house = studio.app().house();

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Follows the primary buttons through an event's sale, in the window and on a simulated cluster. */
-@Tag("ci")
+@Tag("release")
 class NextStepTest {
     private final Studio studio = new Studio(1_366, 768);
     private final EveningTour evening = new EveningTour(studio, Sample.USUAL, (state, scene) -> {});

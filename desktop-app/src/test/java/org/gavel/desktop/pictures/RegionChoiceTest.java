@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.api.FxRobot;
 
 /** Chooses an event's region with the keyboard. */
-@Tag("ci")
+@Tag("release")
 class RegionChoiceTest {
     private static final String REGION = EventSettingsDialog.ID + "-region";
 

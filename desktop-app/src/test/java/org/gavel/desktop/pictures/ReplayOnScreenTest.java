@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
 /** Checks in a window of a common projector's size that the past is marked, and that the rest shows the present. */
-@Tag("ci")
+@Tag("release")
 class ReplayOnScreenTest {
     private final Studio studio = new Studio(1_366, 768);
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the result card of a failover in the window. */
-@Tag("ci")
+@Tag("release")
 class ResultCardTest {
     private static final String LAMP = "lamp-1";
     private static final String HEADLINE = "election-result-headline";

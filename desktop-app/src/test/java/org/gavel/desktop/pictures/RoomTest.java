@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxRobot;
 
 /** Runs a silent sale with tickets as its clerk and as a buyer, in the window and on a simulated cluster. */
-@Tag("ci")
+@Tag("release")
 class RoomTest {
     private final FxRobot robot = new FxRobot();
     private final Studio studio = new Studio(1_200, 780);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Uses the panel "Votes and logs" in a window of the size of the README's animation. */
-@Tag("ci")
+@Tag("release")
 class VotesPanelTest {
     private static final String PANEL = "#" + ClusterIds.VOTES;
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens and saves backups, and resumes a copied folder, in a window whose events are faked. */
-@Tag("ci")
+@Tag("release")
 class BackupWindowTest {
     private final FakeEvent event = new FakeEvent();
     private final TestWindow window =

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Answers the window's file chooser as GTK does, with the name as it was typed. */
-@Tag("ci")
+@Tag("release")
 class ChosenFileTest {
     private static final ExtensionFilter EXCEL = new ExtensionFilter("Excel", "*.xlsx");
     private static final ExtensionFilter CSV = new ExtensionFilter("CSV", "*.csv");

@@ -61,7 +61,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 
 /** Hosts, joins and runs an event in a window whose events and cluster are faked. */
-@Tag("ci")
+@Tag("release")
 class EventWindowTest {
     private final FakeEvent event = new FakeEvent();
     private final FxRobot robot = new FxRobot();

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
 /** Dialogs stay inside the main window and have its keyboard and mouse to themselves. */
-@Tag("ci")
+@Tag("release")
 class OverlayTest {
     private static final String QUESTION = "test-question";
     private static final String FORM = "test-form";

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
 /** Tests presentation mode with the keys that a presenter's remote sends. */
-@Tag("ci")
+@Tag("release")
 class PresentationTest {
     private static final int NODES = 7;
     private final FxRobot robot = new FxRobot();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("ci")
+@Tag("release")
 class ToastsTest {
     /** Of WCAG 2.1, 1.4.3: text that is not large. */
     private static final double CONTRAST_MIN = 4.5;

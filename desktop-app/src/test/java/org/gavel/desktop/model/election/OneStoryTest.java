@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * half of the events late, and an {@code explain} that comes afterwards must all tell what the simulator saw, and the
  * apps must draw as many messages as they state. {@code -Dgavel.seed=FIRST -Dgavel.seeds=COUNT} runs other seeds.
  */
-@Tag("ci")
+@Tag("release")
 class OneStoryTest {
     private static final String LAMP = "lamp-1";
     private static final int SEEDS = Boolean.getBoolean("gavel.exhaustive") ? 60 : 8;

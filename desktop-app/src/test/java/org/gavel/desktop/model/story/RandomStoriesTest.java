@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Plays random labs with loss, crashes, returning followers and several nodes on a machine, and compares each story
  * with the datagrams that were really sent. {@code -Dgavel.firstSeed} and {@code -Dgavel.seeds} choose other seeds.
  */
-@Tag("ci")
+@Tag("release")
 class RandomStoriesTest {
     private static final String AUCTION = "lamp-1";
     private static final long STEP_MS = 2_500;
@@ -74,7 +74,6 @@ class RandomStoriesTest {
     }
 
     @Test
-    @Tag("release")
     void shouldDoSoAtTenTimesTheSize() {
         play(1, 70, 140);
     }

@@ -15,7 +15,7 @@ import org.gavel.protocol.identity.Uid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("ci")
+@Tag("release")
 class EndAuctionTest {
     @Test
     void shouldWarnThatNoNodeIsIdleUntilTheSellerHasEndedTheAuction() {

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.testfx.api.FxRobot;
 
 /** A bidder at the window, a rival elsewhere, real nodes between them, and the crash of the one that leads. */
-@Tag("ci")
+@Tag("release")
 class LiveAuctionTest {
     private static final int NODES = 6;
     private static final String RIVAL = "00000000000000aa";

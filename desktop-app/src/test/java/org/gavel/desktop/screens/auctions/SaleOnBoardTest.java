@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("ci")
+@Tag("release")
 class SaleOnBoardTest extends AuctionsWindow {
     private static AuctionInfo running() {
         return anAuction("evening-1")

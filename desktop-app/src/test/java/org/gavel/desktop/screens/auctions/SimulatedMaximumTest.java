@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Uses the bid form of a single auction against the real rules. */
-@Tag("ci")
+@Tag("release")
 class SimulatedMaximumTest {
     private final SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 7, 7, new Uid(7), "mika");
     private TestWindow window;

@@ -25,7 +25,7 @@ import org.gavel.protocol.client.StartResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("ci")
+@Tag("release")
 class StartFormTest extends AuctionsWindow {
     @Test
     void shouldStartAnAuctionByKeyboardAlone() {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The app treats every address as a network, so these labs stay on this computer. */
-@Tag("ci")
+@Tag("release")
 class AddNodeInLabTest {
     private static final String NETWORK = "127.0.0.1";
     private static final Uid FIRST = ShortIds.parse("4000");

@@ -139,6 +139,7 @@ class FaultMenuTest {
     }
 
     @Test
+    @Tag("release")
     void shouldKeepARealNodeDownUntilItIsRestarted() throws IOException {
         try (LiveWindow live = LiveWindow.open(0);
                 NodeProcesses machine = new NodeProcesses(JvmLauncher.current())) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Watches the multicast of real nodes, with a second app that bids and then closes. */
-@Tag("ci")
+@Tag("release")
 class LiveDeliveriesTest {
     private TestWindow window;
     private String auction;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Adds nodes with chosen IDs to a simulation, and shuts its manager down. */
-@Tag("ci")
+@Tag("release")
 class StagedCasesTest {
     private final SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 7, 4, new Uid(7), "mika");
     private final TestWindow window = TestWindow.open(feed, TestWindow.preferences(), 1_366, 768);

@@ -32,16 +32,9 @@ class TruthfulScreenTest {
                 first, first + Long.getLong("gavel.seeds", Boolean.getBoolean("gavel.exhaustive") ? 150 : 9));
     }
 
-    static LongStream oneSeedOfEachShape() {
-        return seeds().limit(FaultyCluster.Shape.values().length);
-    }
-
-    static LongStream furtherSeeds() {
-        return seeds().skip(FaultyCluster.Shape.values().length);
-    }
-
     @ParameterizedTest
-    @MethodSource("oneSeedOfEachShape")
+    @MethodSource("seeds")
+    @Tag("release")
     void shouldSayWhatIsTrueAndAdviseWhatHelps(long seed) {
         play(seed, FAULTS, FaultyCluster::next);
     }
@@ -74,13 +67,6 @@ class TruthfulScreenTest {
                             + user.news() + "\n" + String.join("\n", cluster.world.states()),
                     failure);
         }
-    }
-
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource("furtherSeeds")
-    @Tag("release")
-    void shouldSayWhatIsTrueWithFurtherSeeds(long seed) {
-        shouldSayWhatIsTrueAndAdviseWhatHelps(seed);
     }
 
     /** Each of these has exposed another false statement or useless advice. */

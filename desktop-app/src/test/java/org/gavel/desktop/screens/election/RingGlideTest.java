@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Restarts an auctioneer while its election is played, and follows its figure to its new place on the ring. */
-@Tag("ci")
+@Tag("release")
 class RingGlideTest {
     private final WatchedWorld watched = new WatchedWorld(1);
     private long clockMs;

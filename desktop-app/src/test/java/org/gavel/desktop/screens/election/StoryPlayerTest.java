@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("ci")
+@Tag("release")
 class StoryPlayerTest {
     private final SteppedCluster cluster = new SteppedCluster(3, 7);
     private final StoryPlayer player = cluster.player();

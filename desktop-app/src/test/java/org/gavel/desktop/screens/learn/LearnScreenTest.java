@@ -38,7 +38,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxRobot;
 
-@Tag("ci")
+@Tag("release")
 class LearnScreenTest {
     /** A lesson with no long waits. */
     private static final String LESSON =

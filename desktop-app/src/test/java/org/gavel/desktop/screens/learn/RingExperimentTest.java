@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares the elections on rings that a user lays out with the textbook's counts. */
-@Tag("ci")
+@Tag("release")
 class RingExperimentTest {
     private static List<Prediction> play(List<Uid> ring, List<Uid> starters, int seed) {
         Lesson lesson = new RingExperiment(ring, starters, seed, true).lesson();

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.testfx.api.FxRobot;
 
 /** Performs the exercises of the Learn screen in the window, with the mouse and with the keyboard alone. */
-@Tag("ci")
+@Tag("release")
 class StepExercisesTest {
     private static final int TRIES_MAX = 80;
     private static final long BID_CENTS = 5_500;

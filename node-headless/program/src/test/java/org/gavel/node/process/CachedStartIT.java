@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Starts nodes and commands as users do, with a cache folder. Linux tells which files a process has mapped. */
-@Tag("ci")
+@Tag("release")
 @EnabledOnOs(OS.LINUX)
 class CachedStartIT {
     private static final String JAR = System.getProperty("gavel.nodeJar");

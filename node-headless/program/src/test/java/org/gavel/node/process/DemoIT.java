@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The demonstration as the README starts it. */
-@Tag("ci")
+@Tag("release")
 class DemoIT {
     @TempDir
     Path home;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the jar on awkward networks: without loopback broadcasts, behind firewalls, beside a container's network
  * interface, and with changing addresses.
  */
-@Tag("ci")
+@Tag("release")
 class NetworksIT {
     @TempDir
     Path home;
@@ -66,7 +66,6 @@ class NetworksIT {
         }
     }
 
-    @Tag("release")
     @Test
     void shouldSellAcrossFirewallsAndFollowWhoMoves() throws Exception {
         try (VirtualLan lan = VirtualLan.orSkip(home)) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How node processes end: asked, turned away, left behind. */
-@Tag("ci")
+@Tag("release")
 class ProcessEndIT {
     /** What the Java machine reports after SIGTERM: 128 + 15. */
     private static final int TERMINATED = 143;
@@ -45,7 +45,6 @@ class ProcessEndIT {
     }
 
     /** Nobody sits at its terminal, for it has none. */
-    @Tag("release")
     @Test
     void shouldSayHowItGoesInPlainLinesAndLeaveAsAServiceDoes() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster()) {
@@ -65,7 +64,6 @@ class ProcessEndIT {
         }
     }
 
-    @Tag("release")
     @Test
     void shouldTurnAwayASecondNodeWithTheSameUidAndKeepTheFirst() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster()) {
@@ -120,7 +118,6 @@ class ProcessEndIT {
         }
     }
 
-    @Tag("release")
     @Test
     void shouldEndAWatcherWithoutAReaderAndTellWhoeverStopsWatchingWhatBecameOfThem() throws Exception {
         try (ProcessCluster cluster = new ProcessCluster()) {

@@ -124,6 +124,7 @@ class SafeStartIT {
     }
 
     @Test
+    @Tag("release")
     void shouldRestartByItselfWhateverHasBecomeOfTheList() throws Exception {
         Path list = Files.writeString(home.resolve("lots.csv"), LIST.formatted(""));
         VirtualLan.Running machine = start("node --nodes 2 --name amber --founders 1 --items " + list);

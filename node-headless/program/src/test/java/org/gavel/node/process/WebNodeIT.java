@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the real jar as a node, with and without {@code --web}. */
-@Tag("ci")
+@Tag("release")
 class WebNodeIT {
     private static final String WEB = "web url=";
 
@@ -87,14 +87,12 @@ class WebNodeIT {
                 .doesNotContain("javax.imageio", "java.awt");
     }
 
-    @Tag("release")
     @Test
     void shouldShrinkTheHeapOfALoneWebNodeBeforeItJoins() throws Exception {
         assertThat(startWithCollectorLog("-Xshare:auto"))
                 .containsPattern("(?s)System.gc\\V*M\\(\\d\\dM\\).*ready uid=");
     }
 
-    @Tag("release")
     @Test
     void shouldLeaveTheHeapToWhoeverHasTunedIt() throws Exception {
         assertThat(startWithCollectorLog("-Xms200m")).contains("Using G1").doesNotContain("System.gc");
@@ -159,7 +157,6 @@ class WebNodeIT {
         }
     }
 
-    @Tag("release")
     @Test
     void shouldFollowItsMachineToAnotherAddress() throws Exception {
         try (VirtualLan lan = VirtualLan.orSkip(folder)) {

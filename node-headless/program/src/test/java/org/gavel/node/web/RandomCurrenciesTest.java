@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Sends amounts in random currencies through the commands, the shell and the web API. An amount must be recorded if and
  * only if it is in the event's currency. {@code AppCurrenciesTest} does the same for the app's models.
  */
-@Tag("ci")
+@Tag("release")
 class RandomCurrenciesTest {
     private static final long FIRST_SEED = Long.getLong("gavel.firstSeed", 1);
     private static final int SEEDS = Integer.getInteger("gavel.seeds", 2);

@@ -109,7 +109,7 @@ class ManyWatchersTest {
                 8_000);
     }
 
-    @Tag("ci")
+    @Tag("release")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldServeTheClassWithoutANeedlessFailover(boolean allAtOnce) {

@@ -45,7 +45,7 @@ class RingTest {
         assertThat(cluster.inm().node.ring().view().members()).hasSize(5);
     }
 
-    @Tag("ci")
+    @Tag("release")
     @Test
     void shouldFormARingOfAHundred() {
         cluster.start(100);

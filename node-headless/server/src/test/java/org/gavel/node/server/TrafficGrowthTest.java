@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Counts the bytes that each kind of client adds to a lab of twelve nodes, at five bids a second. */
-@Tag("ci")
+@Tag("release")
 class TrafficGrowthTest {
     private static final int NODES = 12;
     private static final int IP_AND_UDP_BYTES = 28;

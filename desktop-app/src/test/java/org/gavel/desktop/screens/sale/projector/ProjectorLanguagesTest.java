@@ -97,7 +97,7 @@ class ProjectorLanguagesTest {
                 .contains("Lots · Page 1 of 2", "1 min 12 s left");
     }
 
-    @Tag("ci")
+    @Tag("release")
     @ParameterizedTest
     @MethodSource("org.gavel.node.text.language.Languages#codes")
     void shouldShowEveryTextWhole(String code) {

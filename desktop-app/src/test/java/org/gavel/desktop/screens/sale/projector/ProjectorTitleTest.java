@@ -46,7 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.testfx.api.FxToolkit;
 
-@Tag("ci")
+@Tag("release")
 class ProjectorTitleTest {
     private static final String FAIR = "Oak School Fair";
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every interleaving of small replicated groups, and what the same search says of rules broken on purpose (docs/internals/model-checking.md). */
-@Tag("ci")
+@Tag("release")
 class GroupWorldTest {
     private static final Search.Limits WHOLE = new Search.Limits(3_000_000, 10_000, Double.POSITIVE_INFINITY);
 
@@ -27,14 +27,12 @@ class GroupWorldTest {
         assertHolds(resize.open(1, 1, true));
     }
 
-    @Tag("release")
     @ParameterizedTest
     @EnumSource(names = {"THREE_TO_NEWCOMER", "THREE_TO_LEADER"})
     void shouldHoldWhileAnOlderEventRetiresItsNodes(Resize resize) {
         assertHolds(resize.open(1, 1, true));
     }
 
-    @Tag("release")
     @ParameterizedTest
     @EnumSource(names = {"TWO_TO_THREE", "THREE_TO_TWO_WITHOUT_LEADER"})
     void shouldReachTheSameFinalStatesOfAResizeWithoutReductions(Resize resize) {
@@ -70,7 +68,6 @@ class GroupWorldTest {
     }
 
     /** What the reductions leave out must change nothing: everything that can be at rest is found either way, but for the followers' names. */
-    @Tag("release")
     @ParameterizedTest
     @CsvSource({"1,0,1,1,0", "0,1,2,1,0", "0,2,3,0,0", "0,0,1,1,1"})
     void shouldComeToRestAsTheSearchThatLeavesOutNothing(int bids, int takeOvers, int epochsMax, int crashes, int changes) {
@@ -86,7 +83,6 @@ class GroupWorldTest {
         assertThat(reduced.rules.rests).isNotEmpty().isEqualTo(whole.rules.rests);
     }
 
-    @Tag("release")
     @Test
     void shouldHoldInTheFirstFiftyThousandStatesOfTheWholeWorld() {
         Search.Outcome outcome = Search.run(Worlds.WHOLE.open(), new Search.Limits(50_000, 10_000, Double.POSITIVE_INFINITY), line -> { });
@@ -95,7 +91,6 @@ class GroupWorldTest {
     }
 
     /** Those that take less than 20,000 states; the others by the long run. */
-    @Tag("release")
     @ParameterizedTest
     @MethodSource("fastMutations")
     void shouldFindAPlantedBug(Mutation bug) {

@@ -15,9 +15,11 @@ import org.gavel.protocol.web.EventChange;
 import org.gavel.protocol.web.EventField;
 import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the real page follows what the desk decides. */
+@Tag("release")
 class DeskInBrowserTest extends SharedSale {
     private GavelClient desk() {
         return venue.cluster.clerk();

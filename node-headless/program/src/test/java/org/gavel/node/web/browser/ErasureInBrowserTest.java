@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Watches the real page while the organiser erases the names. */
-@Tag("ci")
+@Tag("release")
 class ErasureInBrowserTest {
     @Test
     void shouldShowAVisitorThePseudonymsAndStillTheDescription() throws Exception {

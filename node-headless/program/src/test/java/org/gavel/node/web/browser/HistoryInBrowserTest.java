@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that a lot's page settles a guest's questions about its bids. */
-@Tag("ci")
+@Tag("release")
 class HistoryInBrowserTest {
     @Test
     void shouldShowRemovedBidsTheClosingTimeAndALateAttemptBesideItsOwnLot() throws Exception {

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
 /** Uses the page in other languages on the narrowest phone. It leaves screenshots in {@code target/languages}. */
+@Tag("release")
 class LanguagesInBrowserTest extends SharedSale {
     private static final String WRITE_AND_READ =
             """
@@ -74,7 +75,6 @@ class LanguagesInBrowserTest extends SharedSale {
         softly.assertAll();
     }
 
-    @Tag("release")
     @ParameterizedTest
     @MethodSource("org.gavel.node.text.language.Languages#codes")
     void shouldFitEveryQuestionAboutMoney(String code) throws Exception {
@@ -213,7 +213,6 @@ class LanguagesInBrowserTest extends SharedSale {
         assertThat(Legibility.cutWords(page, "#top")).isEmpty();
     }
 
-    @Tag("release")
     @Test
     void shouldUseTheEventsLanguageUntilTheGuestSwitchesAndKeepTheChoiceAtAnotherServer() throws Exception {
         setLanguage("nl-NL");

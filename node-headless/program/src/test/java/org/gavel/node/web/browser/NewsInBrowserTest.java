@@ -11,9 +11,11 @@ import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.money.AmountNotation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the real page tells a guest what a clerk or the desk has changed for them, and nothing else. */
+@Tag("release")
 class NewsInBrowserTest extends SharedSale {
     private static final String MAY_HAVE_SEEN = "may have seen";
 

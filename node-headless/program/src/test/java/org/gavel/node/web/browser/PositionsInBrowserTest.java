@@ -4,9 +4,11 @@ import java.util.List;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the real page tells a guest when a clerk changes their position on a lot. */
+@Tag("release")
 class PositionsInBrowserTest extends SharedSale {
     private void lead(String name) throws Exception {
         arriveAtLot(name);

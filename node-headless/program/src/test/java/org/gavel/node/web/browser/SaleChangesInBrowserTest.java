@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that an open page follows a sale from its preparation to its cancellation. */
-@Tag("ci")
+@Tag("release")
 class SaleChangesInBrowserTest {
     @Test
     void shouldFollowTheTitleTheCurrencyAndTheClosingTimeAndDropACancelledSale() throws Exception {

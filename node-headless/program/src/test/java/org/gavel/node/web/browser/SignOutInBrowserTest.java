@@ -8,9 +8,11 @@ import java.util.List;
 import org.gavel.node.client.web.WebLinks;
 import org.gavel.protocol.web.SignIn;
 import org.gavel.testing.Eventually;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hands a phone on to the next person, after its guest has signed out on the real page. */
+@Tag("release")
 class SignOutInBrowserTest extends SharedSale {
     private static final String UNCONFIRMED = "has not confirmed";
 

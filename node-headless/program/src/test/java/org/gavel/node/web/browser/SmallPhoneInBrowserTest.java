@@ -8,9 +8,11 @@ import org.gavel.protocol.auction.LotField;
 import org.gavel.protocol.auction.LotTexts;
 import org.gavel.protocol.auction.SaleLot;
 import org.gavel.protocol.auction.SaleWord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads the list and the bill of the real page on the narrowest phone. */
+@Tag("release")
 class SmallPhoneInBrowserTest extends SharedSale {
     private static final String PADDLE_IS_WHOLE =
             """

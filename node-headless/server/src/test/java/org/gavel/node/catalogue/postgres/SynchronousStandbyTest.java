@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Uses a real PostgreSQL server whose synchronous standby is down or frozen, as a user without special rights. */
-@Tag("ci")
+@Tag("release")
 class SynchronousStandbyTest {
     private static final ItemClaim LAMP = new ItemClaim("lamp", "a1", "lamp-1", "r1");
     private static final ItemClaim VASE = new ItemClaim("vase", "a1", "vase-2", "r2");

@@ -19,7 +19,7 @@ class BrokenRulesTest {
         return BrokenRule.NAMES.stream();
     }
 
-    @Tag("ci")
+    @Tag("release")
     @ParameterizedTest
     @MethodSource("names")
     void shouldFailWithinAFewSeedsOnlyWithoutTheRule(String name) {
@@ -38,7 +38,7 @@ class BrokenRulesTest {
         }
     }
 
-    @Tag("ci")
+    @Tag("release")
     @Test
     void shouldReproduceTheSameFailureFromASeed() {
         RuleSearch search = new RuleSearch(BrokenRule.named("answer-at-once").orElseThrow(), seed -> {});

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One of three computers gets a fault that never ends, and the guests on the other two keep bidding. */
-@Tag("ci")
+@Tag("release")
 class LastingFaultTest {
     private static final long SEED = Long.getLong("gavel.seed", 1);
     private static final long OBSERVED_MS = 40_000;

@@ -7,10 +7,12 @@ import java.util.List;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.monitor.StatusReports;
 import org.gavel.protocol.replication.Replicas;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks what the members of a healthy network report between two managers. */
+@Tag("release")
 class LeaderlessReportTest {
     private static final int NODES = 8;
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs seeds of {@code simulate --mode events}. Every third one is secured. */
-@Tag("ci")
+@Tag("release")
 class EventCampaignTest {
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(7, 40));
 
@@ -57,7 +57,6 @@ class EventCampaignTest {
      * minimum of another history's bid at the same index. In the seventh, a computer is given up while it is off, and
      * returns with a continuation of its own, which prevails.
      */
-    @Tag("release")
     @ParameterizedTest
     @ValueSource(longs = {122_000_934, 123_000_913, 123_000_954, 123_000_964, 124_000_947, 132_000_812, 214_000_930})
     void shouldSurviveLongEventsWithSeveralHistories(long seed) {
@@ -71,7 +70,6 @@ class EventCampaignTest {
      * again before its node has received the ring's log. In the third, a computer is removed while it still asks to
      * join.
      */
-    @Tag("ci")
     @ParameterizedTest
     @ValueSource(longs = {124_000_590, 126_000_238, 126_000_335})
     void shouldSurviveFaultsAtAwkwardMoments(long seed) {

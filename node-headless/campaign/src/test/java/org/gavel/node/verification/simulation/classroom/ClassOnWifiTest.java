@@ -46,7 +46,7 @@ class ClassOnWifiTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("release")
     void shouldNotLetAWaitingBidderOverloadAStarvedClass() {
         List<Score> scores = Scoreboard.play(Incident.MANAGER_KILLED, Conditions.starved(30), FIRST_SEED, SEEDS);
 
@@ -89,7 +89,7 @@ class ClassOnWifiTest {
     }
 
     @Test
-    @Tag("ci")
+    @Tag("release")
     void shouldNotSendMoreTheLongerThereIsNoManager() {
         World world = settledClass(Conditions.onWifi(30, 20));
         world.manager().powerOff();
@@ -106,7 +106,7 @@ class ClassOnWifiTest {
 
     /** Every one of the sixteen must grant the pre-vote, whose rounds have become rare while there was no quorum. */
     @Test
-    @Tag("ci")
+    @Tag("release")
     void shouldElectSoonAfterABareMajorityHasReturned() {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             World world = settledClass(Conditions.onWifi(30, 20), seed);
@@ -123,7 +123,7 @@ class ClassOnWifiTest {
 
     /** No voter is new then, but the same ones have become enough. */
     @Test
-    @Tag("ci")
+    @Tag("release")
     void shouldElectSoonAfterAnOperatorHasMadeTheQuorumSmaller() {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             World world = settledClass(Conditions.onWifi(30, 20), seed);
