@@ -15,7 +15,6 @@ import org.gavel.desktop.export.PngFile;
 import org.gavel.desktop.testing.TestWindow;
 import org.gavel.desktop.ui.Ids;
 import org.gavel.desktop.ui.ScreenId;
-import org.gavel.desktop.ui.Visibility;
 import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.client.AuctionClient;
@@ -31,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * Stages each story, replays it from the Activity list in a window of a laptop's size, and reads every step. With
  * {@code -Dgavel.review=FOLDER}, it saves a picture of each.
  */
-@Tag("ci")
+@Tag("release")
 class StoriesOnScreenTest {
     private static final String STEPS = "election-steps";
     private static final long AUCTION_MS = 600_000;
@@ -76,23 +75,9 @@ class StoriesOnScreenTest {
         studio.pass(3_500);
     }
 
-    private Optional<Button> replayOf(String headline) {
-        return button(".activity-replay", headline);
-    }
-
-    private Optional<Button> button(String selector, String headline) {
-        return studio.app().scene().getRoot().lookupAll(selector).stream()
-                .map(Button.class::cast)
-                .filter(button -> Visibility.isVisible(button)
-                        && button.getAccessibleText().contains(headline))
-                .findFirst();
-    }
-
     /** Replays the story of this line step by step, and returns the captions. */
     private List<String> replay(String headline, String... stages) {
-        studio.passUntil("Activity offers to replay: " + headline, () -> replayOf(headline)
-                .isPresent());
-        TestWindow.run(() -> replayOf(headline).orElseThrow().fire());
+        studio.replay(headline);
         TestWindow.await("the steps are shown", () -> studio.shows(STEPS));
         assertThat(TestWindow.call(() -> studio.texts(".stage")))
                 .map(name -> name.replaceFirst("^\\d+ +", ""))
@@ -220,7 +205,7 @@ class StoriesOnScreenTest {
     }
 
     private Optional<Button> timelineButton(String title) {
-        return button(".replay-election", title);
+        return studio.button(".replay-election", title);
     }
 
     @Test

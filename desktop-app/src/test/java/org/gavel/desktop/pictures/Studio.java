@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import javafx.scene.Node;
 import javafx.scene.Parent;
+import javafx.scene.control.Button;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.TextInputControl;
@@ -209,6 +210,22 @@ final class Studio implements AutoCloseable {
         press(step);
         press("election-skip");
         awaitTick();
+    }
+
+    /** Replays the story of the line in Activity that contains this text. */
+    void replay(String headline) {
+        passUntil("Activity offers to replay: " + headline, () -> button(".activity-replay", headline)
+                .isPresent());
+        TestWindow.run(() -> button(".activity-replay", headline).orElseThrow().fire());
+    }
+
+    /** Finds a visible button by what a screen reader says of it. Call it on the JavaFX thread. */
+    Optional<Button> button(String selector, String spoken) {
+        return app().scene().getRoot().lookupAll(selector).stream()
+                .map(Button.class::cast)
+                .filter(button -> Visibility.isVisible(button)
+                        && button.getAccessibleText().contains(spoken))
+                .findFirst();
     }
 
     /** Presses a button as soon as it is on show and enabled. */

@@ -31,6 +31,8 @@ final class Tour {
     static final String RESULT = "election-result";
     private static final long AUCTION_MS = 600_000;
     private static final int GROUP_NODES = 4;
+    /** The messages of a story's step have moved apart after this time. */
+    private static final long UNDER_WAY_MS = 1_500;
 
     private final Studio studio;
     private final Sample sample;
@@ -51,6 +53,7 @@ final class Tour {
         take("guide");
         bidOnLamp();
         take("cluster");
+        multicast();
         inspect();
         election();
         studio.pass(20_000);
@@ -119,6 +122,15 @@ final class Tour {
         }
     }
 
+    private void multicast() {
+        studio.replay("bids, up to");
+        awaitStep("multicasts entry");
+        TestWindow.pass(UNDER_WAY_MS);
+        studio.press("election-play");
+        take("multicast");
+        studio.press("election-skip");
+    }
+
     private void inspect() {
         TestWindow.run(() -> studio.app().selectedNode().set(group().active()));
         take("inspector");
@@ -141,10 +153,14 @@ final class Tour {
     }
 
     private void pauseAtDiscard() {
-        TestWindow.await(
-                "a token is discarded",
-                () -> studio.shows(STEPS) && studio.text("election-caption").contains("discards"));
+        awaitStep("discards");
         studio.press("election-play");
+    }
+
+    private void awaitStep(String caption) {
+        TestWindow.await(
+                "a step says: " + caption,
+                () -> studio.shows(STEPS) && studio.text("election-caption").contains(caption));
     }
 
     private void powerCut() {
