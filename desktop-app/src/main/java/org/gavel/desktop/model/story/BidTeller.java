@@ -41,8 +41,7 @@ final class BidTeller implements Teller {
         Uid auctioneer = committed.node();
         long index = entry.index();
         // A web node relays the bids of its phones, and is named by its own deliveries.
-        draft.evidence
-                .ofEntry(committed, index, TraceKind.DELIVERED_SENT)
+        entry.deliveries(TraceKind.DELIVERED_SENT)
                 .sorted(Comparator.comparing(event -> !event.peer().equals(submitted.peer())))
                 .forEach(draft::client);
         draft.client(submitted);

@@ -2,8 +2,10 @@ package org.gavel.desktop.model.story;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.gavel.desktop.model.AuctionBidders;
 import org.gavel.desktop.model.ClusterView;
@@ -61,6 +63,20 @@ final class EntrySteps {
         return own(index, TraceKind.SUBMIT_RECEIVED).reduce((first, second) -> second);
     }
 
+    /**
+     * Returns the events of this kind for one client of each bidder. An app has two clients once its user has given a
+     * name. The one that has sent the command is preferred, and then the newest.
+     */
+    Stream<TraceEvent> deliveries(TraceKind kind) {
+        Uid sender = submission().map(TraceEvent::peer).orElse(Uid.NOBODY);
+        Map<Uid, Uid> clientByBidder = own(index, TraceKind.DELIVERED_SENT)
+                .filter(event -> !event.subject().isNobody())
+                .collect(Collectors.toMap(
+                        TraceEvent::subject, TraceEvent::peer, (older, newer) -> older.equals(sender) ? older : newer));
+        return own(index, kind)
+                .filter(event -> event.peer().equals(clientByBidder.getOrDefault(event.subject(), event.peer())));
+    }
+
     private Stream<TraceEvent> own(long entry, TraceKind kind) {
         return draft.evidence.ofEntry(draft.anchor, entry, kind).filter(event -> event.node()
                 .equals(auctioneer));
@@ -103,9 +119,9 @@ final class EntrySteps {
 
     /** Adds the entry's multicast and its resends, and returns the participants that a loss has hit. */
     List<String> multicast(Stage stage, String why) {
-        List<TraceEvent> sent = Draft.once(own(index, TraceKind.DELIVERED_SENT), TraceEvent::peer);
+        List<TraceEvent> sent = Draft.once(deliveries(TraceKind.DELIVERED_SENT), TraceEvent::peer);
         List<TraceEvent> resends =
-                new ArrayList<>(own(index, TraceKind.DELIVERED_REPAIRED).toList());
+                new ArrayList<>(deliveries(TraceKind.DELIVERED_REPAIRED).toList());
         List<TraceEvent> repaired = Draft.once(resends.stream(), TraceEvent::peer);
         draft.step(
                 stage,
@@ -139,7 +155,7 @@ final class EntrySteps {
     }
 
     private Stream<TraceEvent> attempts(Uid client) {
-        return Stream.concat(own(index, TraceKind.DELIVERED_SENT), own(index, TraceKind.DELIVERED_REPAIRED))
+        return Stream.concat(deliveries(TraceKind.DELIVERED_SENT), deliveries(TraceKind.DELIVERED_REPAIRED))
                 .filter(event -> event.peer().equals(client));
     }
 
@@ -161,7 +177,7 @@ final class EntrySteps {
 
     /** Adds the participants' acknowledgements. */
     void deliver(Stage stage) {
-        List<TraceEvent> acknowledged = Draft.once(own(index, TraceKind.DELIVERY_ACKNOWLEDGED), TraceEvent::peer);
+        List<TraceEvent> acknowledged = Draft.once(deliveries(TraceKind.DELIVERY_ACKNOWLEDGED), TraceEvent::peer);
         acknowledged.stream()
                 .filter(any -> stage == Stage.DELIVER)
                 .mapToLong(TraceEvent::atMs)

@@ -84,6 +84,23 @@ class StagedStoriesTest {
     }
 
     @Test
+    void shouldDrawABidderOnceWhoHasTwoClients() {
+        start("a", "b", "c", "d", "e");
+        world.newClient("Ben", ben.uid()).join(LAMP);
+        SimulatedClient anna = world.newClient("Anna");
+        anna.join(LAMP);
+        run(3_000);
+
+        ben.bid(LAMP, 60_00);
+        run(3_000);
+        assertThat(last(StoryKind.BID).clients().values()).containsExactlyInAnyOrder("Ben", "Anna");
+
+        anna.bid(LAMP, 70_00);
+        run(3_000);
+        assertThat(last(StoryKind.BID).clients().values()).containsExactlyInAnyOrder("Ben", "Anna");
+    }
+
+    @Test
     void shouldCountABidOnceThatIsRepeatedAtTheNewAuctioneer() {
         start("a", "b", "c", "d", "e");
         SimulatedNode auctioneer = world.active(LAMP);
