@@ -128,7 +128,7 @@ final class AmountGrammar {
         }
         if (!number.matches("[\\d., '_\u066b\u066c]+")) {
             return number.matches(".*\\d.*")
-                    ? " contains more than a number; write the number alone, like 125 or 125.50"
+                    ? " contains more than a number; write the full amount in digits, like 5000, 12.50 or 0.50"
                     : " is not a number; " + EXAMPLES;
         }
         Matcher decimals = TOO_MANY_DECIMALS.matcher(number);
