@@ -12,6 +12,8 @@ import org.gavel.node.cli.Terminal;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the questions and warnings that follow a likely slip at the checkout, against simulated nodes. */
 class DeskSlipsTest {
@@ -185,6 +187,47 @@ class DeskSlipsTest {
 
         String ledger = desk.run("ledger");
         enterOnPaper(0, "2 6 150\n2 8 90");
+        assertThat(desk.run("ledger")).isEqualTo(ledger);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"2 6 120", "2 4 150"})
+    void shouldSayHowToReplaceAMistypedPaperBidThatHasRaisedThePrice(String corrected) throws IOException {
+        desk.run("guests 6 Ed Roth");
+        enterOnPaper(0, "2 6 150");
+
+        assertThat(enterOnPaper(USAGE, corrected))
+                .contains("150.00 by Ed Roth (6)", "not on this sheet", "reverse entries 2 and 3");
+        assertThat(desk.run(USAGE, "ledger --reverse 3")).contains("Entry 2", "price of lot 2");
+        desk.run("ledger --reverse 2");
+        desk.run("ledger --reverse 3");
+        enterOnPaper(0, corrected);
+
+        assertThat(result("2"))
+                .contains("\"paddle\":5", corrected.endsWith("120") ? "\"priceCents\":13000" : "\"priceCents\":16000");
+    }
+
+    @Test
+    void shouldSayHowToReplaceAMistypedPaperBidThatHasWon() throws IOException {
+        enterOnPaper(0, "3 4 21");
+
+        assertThat(enterOnPaper(USAGE, "3 4 12")).contains("21.00 by paddle 4", "reverse entry 1");
+        enterOnPaper(0, "3 4 21\n3 4 12");
+    }
+
+    @Test
+    void shouldCountALosingPaperBidAgainOnceTheResultThatBeatItIsReversed() throws IOException {
+        desk.run("guests 6 Ed Roth");
+        enterOnPaper(0, "2 6 150\n2 4 120");
+        desk.run("ledger --reverse 2");
+        desk.run("ledger --reverse 3");
+
+        assertThat(enterOnPaper(0, "2 4 120")).contains("who now pays 130.00");
+        assertThat(result("2")).contains("\"paddle\":5", "\"priceCents\":13000");
+
+        String ledger = desk.run("ledger");
+        assertThat(ledger).containsOnlyOnce("120.00");
+        enterOnPaper(0, "2 4 120");
         assertThat(desk.run("ledger")).isEqualTo(ledger);
     }
 

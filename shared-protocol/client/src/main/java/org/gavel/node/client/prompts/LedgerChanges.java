@@ -68,6 +68,7 @@ public record LedgerChanges(Ledger ledger, List<Change> changes, SaleInfo sale) 
         List<Doubt> doubts = new ArrayList<>();
         if (change instanceof Change.Reversal it) {
             before.reversalAdvice(it.number()).ifPresent(advice -> doubts.add(new Doubt(DoubtKind.RELIED_ON, advice)));
+            new StandingPaperBids(before).aboutReversing(it.number()).ifPresent(doubts::add);
         } else if (change instanceof Change.Cancellation it) {
             doubts.add(aboutCancelling(before, it.saleId()));
         }

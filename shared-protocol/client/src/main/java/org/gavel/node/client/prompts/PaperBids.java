@@ -24,7 +24,8 @@ import org.gavel.protocol.money.AmountNotation;
  * had been placed just before the close, in the order of their lines.
  *
  * <p>A line that is on record is not entered again, whatever has become of its lot. It competes only with a new line
- * that would change the lot's result, and only while its bidder could still get the lot.
+ * that would change the lot's result, or after a correction of the lot was reversed, and only while its bidder could
+ * still get the lot.
  */
 public final class PaperBids implements Entry {
     /** The reason that is recorded with each correction. */
@@ -70,8 +71,9 @@ public final class PaperBids implements Entry {
                 addMistake(written.line(), e.getMessage());
             }
         }
+        StandingPaperBids standing = new StandingPaperBids(ledger);
         byLot.forEach((row, bids) ->
-                contests.add(new PaperContest(ledger, new ClosedLot(ledger, row, sale), bids, notation)));
+                contests.add(new PaperContest(ledger, standing, new ClosedLot(ledger, row, sale), bids, notation)));
         contests.stream().flatMap(PaperContest::lines).forEach(lines::add);
         lines.sort(Comparator.comparingInt(Line::number));
     }

@@ -37,21 +37,23 @@ final class PaperContest {
     }
 
     private final Ledger ledger;
+    private final StandingPaperBids standing;
     private final ClosedLot lot;
     private final ResultRow row;
     private final AmountNotation notation;
     private final List<Bid> bids;
     private final List<Step> steps;
 
-    PaperContest(Ledger ledger, ClosedLot lot, List<Bid> bids, AmountNotation notation) {
+    PaperContest(Ledger ledger, StandingPaperBids standing, ClosedLot lot, List<Bid> bids, AmountNotation notation) {
         this.ledger = ledger;
+        this.standing = standing;
         this.lot = lot;
         this.bids = bids;
         this.notation = notation;
         row = lot.row();
         List<Bid> fresh = bids.stream().filter(bid -> !bid.isRecorded).toList();
         List<Step> alone = fresh.isEmpty() ? List.of() : place(fresh);
-        steps = fresh.size() == bids.size() || alone.stream().noneMatch(Step::sells)
+        steps = fresh.size() == bids.size() || alone.stream().noneMatch(Step::sells) && !standing.isJustReversed(row)
                 ? alone
                 : place(Stream.concat(recordedRivals(), fresh.stream()).toList());
     }
@@ -128,8 +130,8 @@ final class PaperContest {
         return bids.stream().map(bid -> steps.stream()
                 .filter(step -> step.bid == bid)
                 .findFirst()
+                .filter(step -> !bid.isRecorded || last().equals(Optional.of(step)))
                 .map(this::outcome)
-                .filter(line -> !bid.isRecorded || line.effect() == Effect.WINS)
                 .orElseGet(() -> repeated(bid)));
     }
 
@@ -180,7 +182,7 @@ final class PaperContest {
                 bid.line,
                 effect,
                 "lot " + row.lot() + " " + row.title() + ": " + money(bid.cents) + " by " + bid.label + " " + predicate,
-                note);
+                bid.isRecorded ? null : note);
     }
 
     private Optional<Step> last() {
@@ -221,7 +223,8 @@ final class PaperContest {
         // A bid that a maximum answers buys nothing, but it sets the price that its rival pays.
         Stream<Doubt> ofPrice = last().filter(step -> !step.isLeading).stream()
                 .flatMap(step -> CorrectionDoubts.aboutBidder(ledger, row, step.bid.bidder, notation).stream());
-        return Stream.concat(ofWinner, ofPrice);
+        return Stream.of(standing.aboutReplaced(row, bids, notation), ofWinner, ofPrice)
+                .flatMap(doubts -> doubts);
     }
 
     private Optional<Doubt> doubtAboutOwnBid(Bid bid) {

@@ -15,7 +15,6 @@ final class RecordedBids {
     private final Set<Key> keys = new HashSet<>();
 
     RecordedBids(Ledger ledger) {
-
         for (LedgerEntry entry : ledger.entries()) {
             asBid(entry.change()).ifPresent(bid -> {
                 add(bid, bid.bidder().paddle());
