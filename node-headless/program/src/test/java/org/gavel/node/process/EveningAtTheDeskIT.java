@@ -326,7 +326,7 @@ class EveningAtTheDeskIT {
 
         clara.run("checkout 12 --paid card");
         paper.paysTheRest(ANNA, EUR);
-        clara.run("correct " + sale + "/1 --price 180 --reason misheard");
+        clara.run("correct " + sale + "/1 --price 180 --reason misheard --yes");
         assertThat(clara.run("results " + sale).text("hammerWinnerName")).contains(BEN);
         assertThat(clara.run("ledger").out())
                 .filteredOn(entry -> entry.contains("misheard"))
