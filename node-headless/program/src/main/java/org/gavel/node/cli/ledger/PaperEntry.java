@@ -26,7 +26,7 @@ final class PaperEntry {
 
     private PaperEntry() {}
 
-    /** Records nothing unless every line can be read. Repeating the command changes nothing more. */
+    /** Records nothing unless every line can be read. Repeating the command changes nothing unasked. */
     static void enter(EntryCommand command, AuctionHouse house, Ledger ledger, String saleId, Path paper) {
         SaleResult result = ledger.sale(saleId);
         PaperSheet sheet = read(paper, result.currency());

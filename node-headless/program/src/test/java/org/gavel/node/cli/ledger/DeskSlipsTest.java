@@ -216,13 +216,46 @@ class DeskSlipsTest {
     }
 
     @Test
+    void shouldNameOnlyTheEntriesThatAMistypedPaperBidHasCaused() throws IOException {
+        enterOnPaper(0, "3 4 15\n3 5 21");
+        assertThat(enterOnPaper(USAGE, "3 4 12\n3 5 21")).contains("reverse entry 2.");
+
+        desk.run("guests 6 Ed Roth");
+        enterOnPaper(0, "2 6 150");
+        enterOnPaper(0, "2 4 155");
+        assertThat(enterOnPaper(USAGE, "2 6 120")).contains("reverse entries 4 and 5");
+    }
+
+    @Test
+    void shouldAskForTheOtherBidsIfOnlyTheRepairedLineIsEntered() throws IOException {
+        Files.writeString(folder.resolve("paper.txt"), "3 5 210\n3 4 25");
+        desk.run("correct fair-1 --paper @paper.txt --yes");
+        desk.run("ledger --reverse 1");
+
+        assertThat(enterOnPaper(USAGE, "3 5 21")).contains("25.00 by paddle 4", "Add its line");
+        enterOnPaper(0, "3 5 21\n3 4 25");
+        assertThat(result("3")).contains("\"paddle\":4", "\"priceCents\":2500");
+    }
+
+    @Test
+    void shouldGiveARepairedLineItsPlaceInATie() throws IOException {
+        Files.writeString(folder.resolve("paper.txt"), "3 5 200\n3 4 20");
+        desk.run("correct fair-1 --paper @paper.txt --yes");
+        desk.run("ledger --reverse 1");
+
+        enterOnPaper(0, "3 5 20\n3 4 20");
+        assertThat(result("3")).contains("\"paddle\":5", "\"priceCents\":2000");
+    }
+
+    @Test
     void shouldCountALosingPaperBidAgainOnceTheResultThatBeatItIsReversed() throws IOException {
         desk.run("guests 6 Ed Roth");
         enterOnPaper(0, "2 6 150\n2 4 120");
         desk.run("ledger --reverse 2");
         desk.run("ledger --reverse 3");
 
-        assertThat(enterOnPaper(0, "2 4 120")).contains("who now pays 130.00");
+        assertThat(enterOnPaper(USAGE, "2 4 120")).contains("Line 1 was entered before, but would now change");
+        assertThat(desk.run("correct fair-1 --paper @paper.txt --yes")).contains("who now pays 130.00");
         assertThat(result("2")).contains("\"paddle\":5", "\"priceCents\":13000");
 
         String ledger = desk.run("ledger");

@@ -27,8 +27,8 @@ public enum DoubtKind {
     UNKNOWN_TERMS,
     /** The buyer would bid against their own price. */
     OWN_BID,
-    /** A paper bid looks like the repair of a mistyped one that is still on record. */
-    REPLACED_BID,
+    /** A paper bid on record seems to be mistyped, would beat the sheet, or would change a result again. */
+    EARLIER_PAPER_BID,
     /** A bid in the room raises the price by less than an increment. */
     BELOW_INCREMENT,
     /** A lot below its reserve sells at the bidder's maximum, and not at the price that is shown. */

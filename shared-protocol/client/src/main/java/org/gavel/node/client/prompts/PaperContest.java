@@ -43,6 +43,9 @@ final class PaperContest {
     private final AmountNotation notation;
     private final List<Bid> bids;
     private final List<Step> steps;
+    private final boolean isChangedByNewLine;
+    /** Few lots need it, and it reads the whole ledger. */
+    private List<SecondChances.Offer> ranking;
 
     PaperContest(Ledger ledger, StandingPaperBids standing, ClosedLot lot, List<Bid> bids, AmountNotation notation) {
         this.ledger = ledger;
@@ -53,20 +56,20 @@ final class PaperContest {
         row = lot.row();
         List<Bid> fresh = bids.stream().filter(bid -> !bid.isRecorded).toList();
         List<Step> alone = fresh.isEmpty() ? List.of() : place(fresh);
-        steps = fresh.size() == bids.size() || alone.stream().noneMatch(Step::sells) && !standing.isJustReversed(row)
-                ? alone
-                : place(Stream.concat(recordedRivals(), fresh.stream()).toList());
+        isChangedByNewLine = alone.stream().anyMatch(Step::sells);
+        steps = fresh.size() < bids.size() && (isChangedByNewLine || standing.isJustReversed(row))
+                ? place(bids.stream()
+                        .filter(bid -> !bid.isRecorded || isStillRival(bid.bidder, bid.cents))
+                        .toList())
+                : alone;
     }
 
-    /** Returns the lines on record whose bidders could still get the lot. */
-    private Stream<Bid> recordedRivals() {
-        List<SecondChances.Offer> ranking =
-                SecondChances.of(ledger, row, List.of()).ranking();
-        return bids.stream()
-                .filter(bid -> bid.isRecorded
-                        && ranking.stream()
-                                .anyMatch(offer ->
-                                        offer.cents() == bid.cents && lot.isSamePerson(offer.bidder(), bid.bidder)));
+    /** Returns true if the bidder of a bid on record could still get the lot with it. */
+    private boolean isStillRival(Bidder bidder, long cents) {
+        if (ranking == null) {
+            ranking = SecondChances.of(ledger, row, List.of()).ranking();
+        }
+        return ranking.stream().anyMatch(offer -> offer.cents() == cents && lot.isSamePerson(offer.bidder(), bidder));
     }
 
     private List<Step> place(List<Bid> inOrder) {
@@ -223,8 +226,22 @@ final class PaperContest {
         // A bid that a maximum answers buys nothing, but it sets the price that its rival pays.
         Stream<Doubt> ofPrice = last().filter(step -> !step.isLeading).stream()
                 .flatMap(step -> CorrectionDoubts.aboutBidder(ledger, row, step.bid.bidder, notation).stream());
-        return Stream.of(standing.aboutReplaced(row, bids, notation), ofWinner, ofPrice)
+        return Stream.of(standing.aboutReplaced(row, bids, notation), doubtsAboutEarlierBids(), ofWinner, ofPrice)
                 .flatMap(doubts -> doubts);
+    }
+
+    /** A bid that has lost can matter again after a reversal, but the desk may have meant the result to stay. */
+    private Stream<Doubt> doubtsAboutEarlierBids() {
+        Stream<String> repeated = last().filter(any -> !isChangedByNewLine).stream()
+                .map(step -> "Line " + step.bid.line + " was entered before, but would now change the result of lot "
+                        + row.lot() + ". Remove that lot's lines if its result should stay.");
+        Stream<String> missing = last().stream()
+                .flatMap(step -> standing.losingBesides(row, bids)
+                        .filter(old -> lot.refusal(step.after, old.bidder(), old.cents())
+                                        .isEmpty()
+                                && isStillRival(old.bidder(), old.cents())))
+                .map(old -> standing.missingFromSheet(row, old, notation) + " Add its line, so that it can compete.");
+        return Stream.concat(repeated, missing).map(sentence -> new Doubt(DoubtKind.EARLIER_PAPER_BID, sentence));
     }
 
     private Optional<Doubt> doubtAboutOwnBid(Bid bid) {

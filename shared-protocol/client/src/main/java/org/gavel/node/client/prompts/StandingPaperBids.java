@@ -71,11 +71,21 @@ final class StandingPaperBids {
 
     /** Nobody bids less than before, and a sheet has no amount twice. */
     private boolean isReplaced(Change.PaperBid old, List<PaperContest.Bid> lines) {
-        return lines.stream().noneMatch(line -> isOfSameBill(line, old) && line.cents() == old.cents())
+        return !isAmong(old, lines)
                 && lines.stream()
-                        .filter(line -> !line.isRecorded())
-                        .anyMatch(line ->
-                                isOfSameBill(line, old) ? line.cents() < old.cents() : line.cents() == old.cents());
+                        .filter(line -> !line.isRecorded() && line.cents() <= old.cents())
+                        .anyMatch(line -> line.cents() == old.cents() || isOfSameBill(line, old));
+    }
+
+    /** Returns the lot's losing bids that are missing from these lines. */
+    Stream<Change.PaperBid> losingBesides(ResultRow row, List<PaperContest.Bid> lines) {
+        return byLot.getOrDefault(Hammer.of(row), List.of()).stream()
+                .flatMap(entry -> entry.change() instanceof Change.PaperBid it ? Stream.of(it) : Stream.empty())
+                .filter(old -> !isAmong(old, lines));
+    }
+
+    private boolean isAmong(Change.PaperBid old, List<PaperContest.Bid> lines) {
+        return lines.stream().anyMatch(line -> line.cents() == old.cents() && isOfSameBill(line, old));
     }
 
     private boolean isOfSameBill(PaperContest.Bid line, Change.PaperBid old) {
@@ -89,13 +99,17 @@ final class StandingPaperBids {
                 .map(one -> Integer.toString(one.number()))
                 .toList();
         return new Doubt(
-                DoubtKind.REPLACED_BID,
-                "Lot " + row.lot() + " already has a bid of " + notation.billed(old.cents(), row.currency()) + " by "
-                        + ledger.guest(old.bidder())
-                                .map(Guest::label)
-                                .orElse("paddle " + old.bidder().paddle())
-                        + ", which is not on this sheet but still counts. If it was mistyped, first reverse "
+                DoubtKind.EARLIER_PAPER_BID,
+                missingFromSheet(row, old, notation) + " If it was mistyped, first reverse "
                         + (numbers.size() == 1 ? "entry " : "entries ") + AccountWords.list(numbers) + ".");
+    }
+
+    String missingFromSheet(ResultRow row, Change.PaperBid old, AmountNotation notation) {
+        String bidder = ledger.guest(old.bidder())
+                .map(Guest::label)
+                .orElse("paddle " + old.bidder().paddle());
+        return "Lot " + row.lot() + " already has a bid of " + notation.billed(old.cents(), row.currency()) + " by "
+                + bidder + ", which is not on this sheet but still counts.";
     }
 
     /** Returns a doubt if this entry is a losing bid whose effect on the price would outlast its reversal. */
@@ -108,32 +122,28 @@ final class StandingPaperBids {
                                 + " in answer to this bid, and would stay. Reverse it first to restore the price."));
     }
 
-    /** Finds the price with which a maximum has answered a losing bid. Only the highest bid of a sheet sets it. */
+    /** Finds the price with which a maximum may have answered a losing bid, unless an earlier bid was as high. */
     private Optional<LedgerEntry> answerTo(LedgerEntry entry) {
         if (!(entry.change() instanceof Change.PaperBid bid)
                 || bid.cents() <= bid.hammer().priceCents()) {
             return Optional.empty();
         }
         List<LedgerEntry> ofLot = byLot.getOrDefault(bid.hammer(), List.of());
+        boolean isExplained = ofLot.stream()
+                .anyMatch(one -> one.number() < entry.number()
+                        && one.change() instanceof Change.PaperBid earlier
+                        && earlier.cents() >= bid.cents());
         return ofLot.stream()
-                .filter(one -> isEnteredWith(one, entry))
+                .filter(one -> !isExplained && isFromPaper(one, entry))
                 .filter(one -> one.change() instanceof Change.Correction it
-                        // The maximum on a passed lot is named as its buyer.
-                        && (it.buyer() == null || it.hammer().buyer().isNobody())
+                        && it.buyer() == null
                         && it.priceCents() != null
-                        && bid.cents() == highestLosingBid(ofLot, it.priceCents()))
+                        && it.priceCents() >= bid.cents())
                 .findFirst();
     }
 
-    private static boolean isEnteredWith(LedgerEntry one, LedgerEntry other) {
-        return one.by().equals(other.by()) && one.reason().equals(other.reason());
-    }
-
-    private static long highestLosingBid(List<LedgerEntry> ofLot, long priceCents) {
-        return ofLot.stream()
-                .mapToLong(one -> one.change() instanceof Change.PaperBid it ? it.cents() : 0)
-                .filter(cents -> cents <= priceCents)
-                .max()
-                .orElse(0);
+    private static boolean isFromPaper(LedgerEntry correction, LedgerEntry bid) {
+        return correction.reason().equals(PaperBids.REASON)
+                || correction.reason().equals(bid.reason());
     }
 }
