@@ -252,6 +252,7 @@
         <gavel.exhaustive>true</gavel.exhaustive>
         <gavel.excludedTags/>
         <gavel.testJit/>
+        <gavel.forkTimeoutSeconds>7200</gavel.forkTimeoutSeconds>
       </properties>
     </profile>
     <profile>
