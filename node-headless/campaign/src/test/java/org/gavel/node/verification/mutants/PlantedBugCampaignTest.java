@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Test;
 /**
  * Proof that the proof works (docs/internals/testing.md): every planted bug is caught once more, from the seed at which the last full search caught it. Where the
  * code has changed since then, that seed may show another run; then the seeds behind it are tried, and the table wants to be written anew.
- * <p>{@code mvn verify} runs a sample, and the profile {@code full} all but the mutations of whole clusters. Those take minutes and are run with {@code -Dgavel.planted.cluster=true}. That their patches
+ * <p>{@code mvn verify} runs a sample, and the profile {@code release} all but the mutations of whole clusters. Those take minutes and are run instead with {@code -Dgavel.planted.cluster=true}. That their patches
  * still apply is checked here all the same.
  */
 class PlantedBugCampaignTest {
     private static final int THREADS = 2;
     private static final Set<String> OF_CLUSTERS = Set.of("cluster", "sales", "guests", "catalogue", "disasters", "events", "recovery", "liveness", "hanging-disk", "last-moment", "second-start");
     private static final Set<String> QUICK = Set.of("promise-given-twice", "duplicate-datagram-delivered", "nonce-used-twice", "write-not-forced");
-    private static final boolean CLUSTER_TOO = Boolean.getBoolean("gavel.planted.cluster");
+    private static final boolean CLUSTERS = Boolean.getBoolean("gavel.planted.cluster");
 
     @Test
     void shouldFindThePlaceOfEveryPlantedBugInTheSources() throws IOException {
@@ -41,8 +41,8 @@ class PlantedBugCampaignTest {
     void shouldCatchEveryPlantedBugAgainInASeedThatPassesWithoutIt() throws Exception {
         Map<String, Long> seeds = PlantedBugTable.seeds();
         Control control = new Control();
-        List<PlantedBug> hunted = PlantedBug.all().stream().filter(bug -> CLUSTER_TOO || !OF_CLUSTERS.contains(bug.profile()))
-            .filter(bug -> CLUSTER_TOO || TestProfile.isFull() || QUICK.contains(bug.name()))
+        List<PlantedBug> hunted = PlantedBug.all().stream().filter(bug -> OF_CLUSTERS.contains(bug.profile()) == CLUSTERS)
+            .filter(bug -> CLUSTERS || TestProfile.isFull() || QUICK.contains(bug.name()))
             .filter(bug -> PowerCutDisk.FORCES_NAMES || !bug.name().endsWith("directory-not-forced")).toList();
         List<String> missed = inParallel(hunted, bug -> {
             long first = seeds.getOrDefault(bug.name(), 1L);
