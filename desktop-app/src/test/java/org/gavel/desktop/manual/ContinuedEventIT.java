@@ -126,7 +126,7 @@ class ContinuedEventIT {
     }
 
     private void awaitStatus(int machine, String text) throws Exception {
-        Eventually.SLOWLY.sees(
+        Eventually.RARELY.sees(
                 "'" + text + "' is printed",
                 () -> machines.run(machine, "gavel-node event status Fair").output(),
                 output -> output.contains(text));

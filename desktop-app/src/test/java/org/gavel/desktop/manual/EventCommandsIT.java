@@ -45,7 +45,7 @@ class EventCommandsIT {
     }
 
     private String await(int machine, String command, String... texts) {
-        return Eventually.SLOWLY.sees(
+        return Eventually.RARELY.sees(
                 List.of(texts) + " is printed",
                 () -> machines.run(machine, command).output(),
                 output -> Stream.of(texts).allMatch(output::contains));

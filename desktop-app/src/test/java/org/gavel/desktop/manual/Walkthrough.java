@@ -94,7 +94,7 @@ final class Walkthrough {
     private void run(Step step, Machines machines, int machine) throws IOException, InterruptedException {
         String[] problem = {""};
         Supplier<String> report = () -> step.place + ": " + problem[0] + "\nStarted earlier:\n" + text(running);
-        Eventually.SLOWLY.holds(report, () -> {
+        Eventually.RARELY.holds(report, () -> {
             problem[0] = attempt(step, machines, machine);
             return problem[0].isEmpty() || !step.eventually;
         });

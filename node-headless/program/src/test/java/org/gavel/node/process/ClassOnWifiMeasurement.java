@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -208,7 +209,7 @@ class ClassOnWifiMeasurement {
         unplugged.clear();
         killed.clear();
         Map<Integer, String> roles = new HashMap<>();
-        LanRing.RARELY.holds("all nodes are members", () -> {
+        Eventually.RARELY.holds("all nodes are members", () -> {
             ring.awaitCalm();
             roles.clear();
             Matcher member = MEMBER.matcher(

@@ -140,7 +140,7 @@ final class Desks implements AutoCloseable {
 
     /** Repeats a command until it prints all of these texts, and returns that output. */
     String await(int desk, String line, String... texts) {
-        return Eventually.SLOWLY.sees(
+        return Eventually.RARELY.sees(
                 "'" + line + "' on Desk " + desk + " prints " + List.of(texts),
                 () -> text(run(desk, line)),
                 shown -> Stream.of(texts).allMatch(shown::contains));

@@ -162,7 +162,7 @@ class EventRecoveryIT {
         assertThat(filesWith("Zenobia", desks.folder(2))).isNotEmpty();
 
         // The command asks to be run again if a computer is slow to confirm.
-        Eventually.SLOWLY.sees(
+        Eventually.RARELY.sees(
                 "every computer confirms",
                 () -> desks.run(1, "erase-names --yes --event Fair"),
                 said -> said.exitCode() == 0);
@@ -308,7 +308,7 @@ class EventRecoveryIT {
         desks.resume(3);
 
         ProcessCluster.Ended alone =
-                Eventually.SLOWLY.sees("the node answers", () -> desks.run(3, LEDGER), ended -> ended.out()
+                Eventually.RARELY.sees("the node answers", () -> desks.run(3, LEDGER), ended -> ended.out()
                         .contains("may be incomplete"));
         assertThat(alone.exitCode()).isEqualTo(5);
         assertThat(alone.out()).doesNotContain("cash");
@@ -317,7 +317,7 @@ class EventRecoveryIT {
         desks.resume(2);
         desks.awaitStatus(3, "bidding continues");
         ProcessCluster.Ended together =
-                Eventually.SLOWLY.sees("the warning ends", () -> desks.run(3, LEDGER), ended -> ended.err()
+                Eventually.RARELY.sees("the warning ends", () -> desks.run(3, LEDGER), ended -> ended.err()
                         .isEmpty());
         assertThat(together.out()).contains("cash");
     }

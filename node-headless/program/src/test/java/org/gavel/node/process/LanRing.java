@@ -36,9 +36,6 @@ final class LanRing {
     private static final String CLUSTER = " --bind lan --cluster class";
     private static final long POLL_MS = 1_000;
 
-    /** Testing a condition takes processor time from the nodes. */
-    static final Eventually RARELY = new Eventually(Eventually.SLOWLY.patience(), Duration.ofMillis(POLL_MS));
-
     /** A node that could see the manager's process would know of its end without a probe. */
     private static final List<String> OWN_PROCESSES =
             List.of("unshare", "--pid", "--fork", "--kill-child", "--mount-proc");
@@ -137,12 +134,12 @@ final class LanRing {
 
     /** Waits until the node that started last has seen a complete ring. */
     void awaitAllMembers() throws Exception {
-        RARELY.holds("all nodes are members", () -> newest.output().contains(size + " members"));
+        Eventually.RARELY.holds("all nodes are members", () -> newest.output().contains(size + " members"));
     }
 
     /** Replicas warm up after an auction's start, so this also waits for half of the cores to be free. */
     void awaitCalm() throws Exception {
-        RARELY.holds("the ring is calm", () -> {
+        Eventually.RARELY.holds("the ring is calm", () -> {
             long beforeMs = processorMs(running.values());
             TimeUnit.MILLISECONDS.sleep(POLL_MS);
             return processorMs(running.values()) - beforeMs

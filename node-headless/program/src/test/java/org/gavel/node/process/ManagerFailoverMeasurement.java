@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.gavel.node.items.ItemCatalogue;
 import org.gavel.node.runtime.launcher.JvmLauncher;
+import org.gavel.testing.Eventually;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,7 +94,7 @@ class ManagerFailoverMeasurement {
         long datagramsBefore = datagrams(survivors);
         LocalTime killedAt = LocalTime.now();
         ring.kill(manager);
-        LanRing.RARELY.holds("another manager serves", () -> !log.events(killedAt, RingLog.MANAGER_SERVES)
+        Eventually.RARELY.holds("another manager serves", () -> !log.events(killedAt, RingLog.MANAGER_SERVES)
                 .isEmpty());
         long datagrams = datagrams(survivors) - datagramsBefore;
         long microsEach = (LanRing.processorMs(survivors) - processorBeforeMs) * 1_000 / datagrams;

@@ -264,7 +264,7 @@ public final class VirtualLan implements AutoCloseable {
 
     /** Repeats a command until what it prints satisfies a condition. */
     void awaitAnswer(int machine, String line, Predicate<String> condition) {
-        Eventually.USUALLY.sees(
+        Eventually.RARELY.sees(
                 "the expected answer to '" + line + "'",
                 () -> run(machine, line),
                 ended -> condition.test(ended.out()));
