@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks every tick of simulated elections, restarts and power cuts, and their replays, for the order of the seats. */
-@Tag("ci")
+@Tag("release")
 class SeatsTest {
     private static final int JUMPS = 12;
 
@@ -46,7 +46,6 @@ class SeatsTest {
         play(1);
     }
 
-    @Tag("release")
     @ParameterizedTest
     @MethodSource("manySeeds")
     void shouldFollowTheRingWithManySeeds(long seed) throws IOException {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Looks at the logs and at a deposed auctioneer in a small window. {@code -Dgavel.review=FOLDER} saves screenshots. */
-@Tag("ci")
+@Tag("release")
 class BeliefsViewTest {
     private static final String LAMP = "lamp-1";
     private static final String DEPOSED = "#vote-deposed";

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
 /** Serves a queue from the keyboard alone, in the window and on the simulated cluster of the manual's pictures. */
-@Tag("ci")
+@Tag("release")
 class CheckoutKeysTest {
     private final FxRobot robot = new FxRobot();
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Lays out the handouts of several elections. {@code -Dgavel.review=FOLDER} saves them. */
-@Tag("ci")
+@Tag("release")
 class HandoutTest {
     private static final String LAMP = "lamp-1";
 

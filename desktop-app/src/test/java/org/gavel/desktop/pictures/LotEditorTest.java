@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Prepares a sale without a list, in the window and on a simulated cluster. */
-@Tag("ci")
+@Tag("release")
 class LotEditorTest {
     private static final String SALE = "fair-1";
     private static final String EDITOR = Ids.Sale.LOT_EDITOR;

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * that is used after it was freed crashes the app every time. Monocle, which the other tests use, has no such windows.
  */
 @EnabledOnOs(OS.LINUX)
-@Tag("ci")
+@Tag("release")
 class ReadmeTourIT {
     private static final int NODES = 7;
     /** Seven JVMs start at once, which takes long on an overloaded machine. */

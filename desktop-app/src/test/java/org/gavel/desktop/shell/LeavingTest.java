@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
 /** Checks that the app asks before it stops or leaves anything, and that renaming changes only the name. */
-@Tag("ci")
+@Tag("release")
 class LeavingTest {
     private static final FeedSettings NAMELESS =
             new FeedSettings("test", 45_454, "loopback", List.of(), new Uid(7), "", null);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxRobot;
 
 /** The window in front of each kind of feed: the chip names it, and its bar drives it. */
-@Tag("ci")
+@Tag("release")
 class ModesTest {
     private static final long SEED = 11;
 

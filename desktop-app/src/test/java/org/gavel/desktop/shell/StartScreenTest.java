@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.testfx.api.FxRobot;
 
 /** Tests the first screen in a window whose searches and connections are faked. */
-@Tag("ci")
+@Tag("release")
 class StartScreenTest {
     private static final String PASSPHRASE = "amber kite lemon otter wire";
 

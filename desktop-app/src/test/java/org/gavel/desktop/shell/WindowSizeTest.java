@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Tag("ci")
+@Tag("release")
 class WindowSizeTest {
     private final ManualClock clock = new ManualClock();
     private final ObjectProperty<Preferences> preferences = new SimpleObjectProperty<>(TestWindow.preferences());

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks an auction on real nodes from the menu, and checks the history that the app has recorded of it. */
-@Tag("ci")
+@Tag("release")
 class CheckDialogTest {
     @Test
     void shouldCheckARealAuctionAndRecordItsHistory(@TempDir Path folder) throws IOException, HistoryFormatException {

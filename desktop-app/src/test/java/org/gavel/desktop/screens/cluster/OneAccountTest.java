@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Constructs the situations in which the apps, {@code status} and a refusal could tell different stories. */
-@Tag("ci")
+@Tag("release")
 class OneAccountTest {
     private static final String LAMP = "lamp-1";
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the steps and the result of an election give way to what has happened since. */
-@Tag("ci")
+@Tag("release")
 class OvertakenTest {
     private static final String LAMP = "lamp-1";
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
 /** Steps through a manager's election in the window, with the mouse and the keyboard. */
-@Tag("ci")
+@Tag("release")
 class SteppedElectionTest {
     private final FxRobot robot = new FxRobot();
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the solution of each exercise on a copy of its cluster. */
-@Tag("ci")
+@Tag("release")
 class ExerciseSolutionsTest {
     private static final String AUCTION = "lamp-1";
     private static final long BID_CENTS = 5_500;

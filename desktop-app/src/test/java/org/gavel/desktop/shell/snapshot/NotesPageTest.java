@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.testfx.api.FxToolkit;
 
-@Tag("ci")
+@Tag("release")
 class NotesPageTest {
     private static final int PNG_WIDTH_OFFSET = 16;
 

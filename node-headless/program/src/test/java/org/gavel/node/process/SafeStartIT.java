@@ -104,6 +104,7 @@ class SafeStartIT {
     }
 
     @Test
+    @Tag("release")
     void shouldRefuseAnEditedListOfItems() throws Exception {
         Path list = Files.writeString(home.resolve("lots.csv"), LIST.formatted(""));
         String command = "node --founders 1 --items " + list;

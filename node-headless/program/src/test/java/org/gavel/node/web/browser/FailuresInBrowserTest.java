@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Bids on the real page while its servers fail and its tab sleeps. */
+@Tag("release")
 class FailuresInBrowserTest extends SharedSale {
     private static final String OUT_OF_DATE = "Prices may be out of date.";
 
@@ -79,7 +80,6 @@ class FailuresInBrowserTest extends SharedSale {
         assertRepeatedAndCountedOnce("Chris");
     }
 
-    @Tag("release")
     @Test
     void shouldSayThatItIsOutOfDateAndMoveOnWhenItsServerFallsSilent() throws Exception {
         arriveThroughEast("Dana");
@@ -114,7 +114,6 @@ class FailuresInBrowserTest extends SharedSale {
         assertRepeatedAndCountedOnce("Dirk");
     }
 
-    @Tag("release")
     @Test
     void shouldCatchUpAfterSleepingWithADeadStream() throws Exception {
         arriveAtLot("Emil");
@@ -132,7 +131,6 @@ class FailuresInBrowserTest extends SharedSale {
         assertThat(page.script("return window.hasSlept")).isEqualTo(true);
     }
 
-    @Tag("release")
     @Test
     void shouldOpenALotFromTheCacheWhileItsServerIsDeadAndThenMoveToALivingAddress() throws Exception {
         int paddle = arriveThroughEast("Finn");
@@ -152,7 +150,6 @@ class FailuresInBrowserTest extends SharedSale {
         assertBids("Finn 1000");
     }
 
-    @Tag("release")
     @Test
     void shouldMoveToALivingAddressOnWakingWhileItsServerIsSilent() throws Exception {
         int paddle = arriveAtLot("Gus");
@@ -165,7 +162,6 @@ class FailuresInBrowserTest extends SharedSale {
         page.find("link", "Paddle " + paddle);
     }
 
-    @Tag("release")
     @Test
     void shouldSignInAtAnotherAddressWithTheShortCodeThatThePhoneHasShown() throws Exception {
         int paddle = arriveThroughEast("Hana");
@@ -230,7 +226,6 @@ class FailuresInBrowserTest extends SharedSale {
                 .sold();
     }
 
-    @Tag("release")
     @Test
     void shouldKeepOnePaddleAndSayWhichAfterCheckingInAtTwoAddresses() throws Exception {
         int other = checkInAtWest("Jo");
@@ -246,7 +241,6 @@ class FailuresInBrowserTest extends SharedSale {
         awaitMoveToWest(paddle);
     }
 
-    @Tag("release")
     @Test
     void shouldSayWhichPaddleBidsWhenTheGuestDeclinesToKeepTheLastOne() throws Exception {
         int other = checkInAtWest("Kit");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks in on the real page of a cluster that has a passphrase. */
-@Tag("ci")
+@Tag("release")
 class JoinCodeInBrowserTest {
     @Test
     void shouldAdmitOnlyGuestsWhoTypeOrScanTheJoinCode() throws Exception {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the spellings of names and categories, and sellers who are listed by paddle, on a phone. */
-@Tag("ci")
+@Tag("release")
 class NamesInBrowserTest {
     private static final Path EXAMPLES =
             Path.of("../../shared-protocol/auction/src/test/resources/org/gavel/protocol/notation/names.json");

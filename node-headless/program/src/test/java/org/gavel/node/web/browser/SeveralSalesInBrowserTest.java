@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the real page at an evening in lira with two sales. */
-@Tag("ci")
+@Tag("release")
 class SeveralSalesInBrowserTest {
     private static String start(Venue venue, String title, String lot) throws Exception {
         SaleTerms terms = new SaleTerms(SaleWay.SILENT, 3_600_000, 0, 0, 0, "₺", Steps.USUAL);

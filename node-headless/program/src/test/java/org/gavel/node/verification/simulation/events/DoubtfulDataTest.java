@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Constructs the situations in which a computer's data cannot be trusted, or an event has no majority left. */
-@Tag("ci")
+@Tag("release")
 class DoubtfulDataTest {
     private static final long RESUME_MS = 10_000;
 
