@@ -17,6 +17,7 @@ import org.gavel.protocol.replication.GroupStatus;
 import org.gavel.protocol.replication.ReplicatedGroup;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.testing.TestProfile;
+import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -27,16 +28,19 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("ci")
 class ElectionExplanationTest {
+    private static final long FIRST = TestSeed.or(1);
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(10, 40));
 
     private record LogEpoch(long log, long epoch) {}
+
+    private record Explained(ElectionAccount account, long atMs) {}
 
     /** One cluster, with the ground truth that an all-seeing observer has about it. */
     private static final class Observed {
         private final World world;
         private final ElectionTap tap;
         private final ElectionAccounts accounts = new ElectionAccounts();
-        private final List<ElectionAccount> explained = new ArrayList<>();
+        private final List<Explained> explained = new ArrayList<>();
         private final List<TraceEvent> events = new ArrayList<>();
         /** The leader of each log and epoch. */
         private final Map<LogEpoch, Uid> serving = new LinkedHashMap<>();
@@ -67,7 +71,7 @@ class ElectionExplanationTest {
         private void observe(SimulatedNode node) {
             observe(node, node.inside().foundation(), node.inside().ringGroup());
             observe(node, node.inside().auctionNumber(), node.inside().auctionGroup());
-            explained.addAll(accounts.take(world.nowMs()));
+            accounts.take(world.nowMs()).forEach(account -> explained.add(new Explained(account, world.nowMs())));
         }
 
         private void observe(SimulatedNode node, long number, ReplicatedGroup group) {
@@ -86,7 +90,7 @@ class ElectionExplanationTest {
         int counted = 0;
         int late = 0;
         int all = 0;
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
             List<Observed> runs = new ArrayList<>();
             RunResult result = Run.of(
                     aRun(seed, 60_000)
@@ -97,8 +101,9 @@ class ElectionExplanationTest {
                     world -> runs.add(new Observed(world)));
             assertThat(result.sentence()).as("seed " + seed).isNull();
             Observed observed = runs.get(runs.size() - 1);
-            for (ElectionAccount account : observed.explained) {
-                verify(account, observed, "seed " + seed + ": " + account);
+            for (Explained explained : observed.explained) {
+                ElectionAccount account = explained.account();
+                verify(account, explained.atMs(), observed, "seed " + seed + ": " + account);
                 // The announcement of a ring's founder is cut short, because the others join it at once.
                 if (!isBootstrap(account)) {
                     counted++;
@@ -107,7 +112,7 @@ class ElectionExplanationTest {
                 all++;
             }
             for (ElectionAccount account : observed.explainedLate()) {
-                verify(account, observed, "seed " + seed + ", explained late: " + account);
+                verify(account, observed.world.nowMs(), observed, "seed " + seed + ", explained late: " + account);
                 late++;
             }
         }
@@ -120,7 +125,7 @@ class ElectionExplanationTest {
         return account.cause() == Cause.FIRST && account.isOfRing();
     }
 
-    private static void verify(ElectionAccount account, Observed observed, String as) {
+    private static void verify(ElectionAccount account, long explainedAtMs, Observed observed, String as) {
         assertThat(account.leader())
                 .as(as)
                 .isEqualTo(observed.winners.get(new LogEpoch(account.log(), account.epoch())));
@@ -142,7 +147,7 @@ class ElectionExplanationTest {
                         && l.epoch() < account.epoch()
                         && account.cause() != Cause.UNKNOWN);
         if (!isBootstrap(account)) {
-            long messages = observed.tap.messages(account);
+            long messages = observed.tap.messages(account, explainedAtMs);
             assertThat((long) account.messages()).as(as).isBetween(account.isWhole() ? messages : 0, messages);
         }
     }

@@ -3,7 +3,7 @@ package org.gavel.node.verification.simulation;
 import java.util.ArrayList;
 import java.util.List;
 import org.gavel.protocol.explain.ElectionAccount;
-import org.gavel.protocol.host.simulation.Sent;
+import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.DatagramCodec;
 import org.gavel.protocol.wire.DatagramHeader;
@@ -27,26 +27,31 @@ final class ElectionTap {
 
     ElectionTap(World world) {
         this.world = world;
-        world.network().onSend(sent -> true, this::onSend);
+        world.network().onSend(sent -> true, sent -> read(sent.from(), sent.datagram(), sent.length()));
     }
 
-    private void onSend(Sent sent) {
-        if ((sent.datagram()[3] & (DatagramHeader.REFUSAL | DatagramHeader.FRAGMENT)) != 0) {
+    private void read(SimulatedHost sender, byte[] datagram, int bytes) {
+        if (DatagramCodec.shortAt(datagram, 0) != DatagramCodec.MAGIC) {
+            return; // A survey holds no messages.
+        }
+        if ((datagram[3] & (DatagramHeader.REFUSAL | DatagramHeader.FRAGMENT)) != 0) {
             return; // A token is too small to be fragmented.
         }
-        for (int at = DatagramHeader.BYTES; at < sent.length(); ) {
-            int length = DatagramCodec.shortAt(sent.datagram(), at);
-            note(sent, at + 2, length);
+        for (int at = DatagramHeader.BYTES; at < bytes; ) {
+            int length = DatagramCodec.shortAt(datagram, at);
+            note(sender, datagram, bytes, at + 2, length);
             at += 2 + length;
         }
     }
 
-    private void note(Sent sent, int at, int length) {
+    private void note(SimulatedHost sender, byte[] datagram, int bytes, int at, int length) {
         try {
-            var envelope = codec.decode(sent.datagram(), at, length);
-            DatagramHeader header = DatagramCodec.header(sent.datagram(), sent.length());
-            String link = sent.from() + "@" + sent.from().process() + ">" + header.receiver();
-            if (envelope.message() instanceof Message.Token token) {
+            var envelope = codec.decode(datagram, at, length);
+            DatagramHeader header = DatagramCodec.header(datagram, bytes);
+            String link = sender + "@" + sender.process() + ">" + header.receiver();
+            if (envelope.message() instanceof Message.Relay relay) {
+                read(sender, relay.bytes(), relay.bytes().length);
+            } else if (envelope.message() instanceof Message.Token token) {
                 hops.add(new TimedHop(
                         new Hop(
                                 envelope.group(),
@@ -74,10 +79,11 @@ final class ElectionTap {
 
     /**
      * Counts each hop once, however often it was retransmitted, from the beginning of the election until the winner's
-     * token had made its lap. The announcement that follows takes the same lap. A lower bound may also count a token
-     * that a skipped member has passed on later.
+     * token had made its lap. The announcement that follows takes the same lap, and a further hop whenever a member
+     * skips its successor before the election is explained. A lower bound may also count a token that a skipped member
+     * has passed on later.
      */
-    long messages(ElectionAccount account) {
+    long messages(ElectionAccount account, long explainedAtMs) {
         List<TimedHop> own = hops.stream()
                 .filter(timed -> timed.hop().group() == account.log()
                         && timed.hop().epoch() > account.formerEpoch()
@@ -101,6 +107,12 @@ final class ElectionTap {
                 .map(Hop::from)
                 .distinct()
                 .count();
-        return account.candidates().isEmpty() ? 0 : counted.size() + (lap > 1 ? lap : 0);
+        long announced = hops.stream()
+                .filter(timed -> timed.atMs() <= explainedAtMs || !account.isWhole())
+                .map(TimedHop::hop)
+                .filter(hop -> hop.group() == account.log() && hop.epoch() == epoch && hop.candidate() == null)
+                .distinct()
+                .count();
+        return account.candidates().isEmpty() ? 0 : counted.size() + Math.max(announced, lap > 1 ? lap : 0);
     }
 }
