@@ -251,7 +251,8 @@
         <maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
         <gavel.exhaustive>true</gavel.exhaustive>
         <gavel.excludedTags/>
-        <gavel.testJit/>
+        <!-- Long simulations need the optimising compiler. With its usual inlining it would take half of the processor time. -->
+        <gavel.testJit>-XX:MaxInlineLevel=6 -XX:InlineSmallCode=700 -XX:FreqInlineSize=80 -XX:LoopOptsCount=5</gavel.testJit>
         <gavel.forkTimeoutSeconds>7200</gavel.forkTimeoutSeconds>
       </properties>
     </profile>
