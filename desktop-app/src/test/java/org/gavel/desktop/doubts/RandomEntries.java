@@ -145,7 +145,7 @@ final class RandomEntries {
                             : List.of("correct", row.address(), "--price", price),
                     (house, user) ->
                             new ResultsDriver(house, Hall.SALE, asking(user)).correct(row.lot(), "" + paddle, price),
-                    cents == 1
+                    10 * cents <= row.priceCents()
                             || cents >= 10 * row.priceCents()
                             || isMoved
                                     && (row.collected() || ledger.guests(paddle).isEmpty()));
