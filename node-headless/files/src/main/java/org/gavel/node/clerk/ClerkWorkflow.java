@@ -184,7 +184,11 @@ public final class ClerkWorkflow {
     }
 
     private void send(Step step, SaleWord command) {
-        lastAnswer = desk.send(step, command).exceptionally(failure -> null);
+        desk.entry(command, "")
+                .refusal()
+                .ifPresentOrElse(
+                        why -> desk.leaveOut(step, why),
+                        () -> lastAnswer = desk.send(step, command).exceptionally(failure -> null));
     }
 
     /**

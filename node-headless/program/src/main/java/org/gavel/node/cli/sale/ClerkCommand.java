@@ -25,6 +25,7 @@ import org.gavel.node.client.prompts.RemovalSentences;
 import org.gavel.node.options.CliException;
 import org.gavel.node.options.ExitCode;
 import org.gavel.node.text.SaleSentences;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.RemovalPreview;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.auction.SalePhase;
@@ -365,9 +366,9 @@ public final class ClerkCommand extends BidderCommand {
 
         void prepare(SaleInfo now, ClerkInput.Reading line) {
             info = now;
-            if (!yes) {
-                line.commands().forEach(command -> ledger.lookUp(command, now));
-            }
+            line.commands().stream()
+                    .filter(command -> !yes || command.bidKind() == BidKind.MAXIMUM) // A yes does not lift a refusal.
+                    .forEach(command -> ledger.lookUp(command, now));
         }
 
         @Override

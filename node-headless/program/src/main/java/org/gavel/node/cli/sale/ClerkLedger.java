@@ -12,6 +12,7 @@ import org.gavel.node.client.AuctionHouse;
 import org.gavel.node.client.ClerkNaming;
 import org.gavel.node.client.ClerkRefund;
 import org.gavel.node.client.prompts.ClerkEntry;
+import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.SaleWord;
 import org.gavel.protocol.auction.Undone;
 import org.gavel.protocol.client.PresentResults;
@@ -55,9 +56,11 @@ final class ClerkLedger {
         return last;
     }
 
-    /** Reads what the doubts about this command depend on, unless that is known well enough. */
+    /** Reads what the doubts about this command or its refusal depend on, unless that is known well enough. */
     void lookUp(SaleWord command, SaleInfo sale) {
-        if (ClerkEntry.mayChangeBill(command, sale) || command.paddle() != 0 && !hasAsked) {
+        if (ClerkEntry.mayChangeBill(command, sale)
+                || command.bidKind() == BidKind.MAXIMUM
+                || command.paddle() != 0 && !hasAsked) {
             readInPassing();
             lookedUp.add(command.paddle());
         } else if (command.paddle() != 0) {

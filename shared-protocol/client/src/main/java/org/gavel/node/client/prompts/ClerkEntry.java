@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.gavel.protocol.auction.BidKind;
 import org.gavel.protocol.auction.LotPhase;
 import org.gavel.protocol.auction.Participant;
@@ -19,6 +20,7 @@ import org.gavel.protocol.client.BidderInfo;
 import org.gavel.protocol.client.LotInfo;
 import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.protocol.ledger.Guest;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
 import org.gavel.protocol.money.AmountNotation;
@@ -52,6 +54,23 @@ public record ClerkEntry(SaleWord command, String ambiguity, SaleInfo sale, Map<
     }
 
     /**
+     * Returns why the command must not be sent, although the sale would accept it. The auctioneer ends a blocked
+     * guest's maximum a moment after it has been recorded.
+     */
+    public Optional<String> refusal() {
+        return command.bidKind() != BidKind.MAXIMUM || !isPossibleBid(lotOf(command, sale))
+                ? Optional.empty()
+                : blockedGuests()
+                        .findFirst()
+                        .map(guest -> guest.label() + " is blocked, and so cannot have a maximum."
+                                + " Unblock the guest first, or enter a bid.");
+    }
+
+    private Stream<Guest> blockedGuests() {
+        return ledger.unmerged().guests(command.paddle()).stream().filter(ledger::isBlocked);
+    }
+
+    /**
      * Returns the command to send once its doubts are confirmed. A sale below the reserve names its price, so that the
      * lot does not sell at another if a bid or a maximum arrives meanwhile.
      */
@@ -81,7 +100,7 @@ public record ClerkEntry(SaleWord command, String ambiguity, SaleInfo sale, Map<
     private Assessment ofCommand(LongFunction<String> money) {
         LotInfo lot = lotOf(command, sale);
         if (command.bidKind() != null) {
-            return isPossibleBid(lot) ? ofBid(lot, money) : Assessment.CLEAR;
+            return isPossibleBid(lot) && refusal().isEmpty() ? ofBid(lot, money) : Assessment.CLEAR;
         }
         if (RemovalSentences.isUndoOfBid(command, sale)) {
             return asking(
@@ -148,8 +167,7 @@ public record ClerkEntry(SaleWord command, String ambiguity, SaleInfo sale, Map<
         if (nameInSale().isEmpty() && lot.seller() != null && Names.isSame(lot.seller(), name)) {
             doubts.add(new Doubt(DoubtKind.SELLER_BUYS, name + " (" + paddle + ") is the seller of this lot."));
         }
-        ledger.unmerged().guests(paddle).stream()
-                .filter(ledger::isBlocked)
+        blockedGuests()
                 .forEach(guest -> doubts.add(new Doubt(DoubtKind.BLOCKED_GUEST, guest.label() + " is blocked.")));
         if (isStranger(paddle)) {
             doubts.add(new Doubt(DoubtKind.UNKNOWN_PADDLE, "Paddle " + paddle + " was never handed out."));
