@@ -397,7 +397,7 @@
           <configuration>
             <java>
               <!-- The scan stays out of 'target', which a build may be changing at the same time. -->
-              <includes><include>desktop-app/src/**/*.java</include><include>shared-protocol/*/src/**/*.java</include><include>node-headless/*/src/**/*.java</include><include>*/packaging/**/*.java</include><include>docs/**/*.java</include></includes>
+              <includes><include>desktop-app/src/**/*.java</include><include>shared-protocol/*/src/**/*.java</include><include>node-headless/*/src/**/*.java</include><include>*/packaging/**/*.java</include><include>shared-protocol/*/example/*.java</include><include>docs/**/*.java</include></includes>
               <palantirJavaFormat><version>2.71.0</version><formatJavadoc>true</formatJavadoc></palantirJavaFormat>
             </java>
           </configuration>
