@@ -40,6 +40,9 @@ final class ClerkLedger {
     private volatile Map<Integer, String> names = Map.of();
     private volatile Ledger last = Ledger.EMPTY;
     private boolean hasAsked;
+    /** True while the last read that was waited for is unanswered, so that further maxima do not wait in vain. */
+    private volatile boolean isSilent;
+
     private long askedNs;
 
     ClerkLedger(AuctionHouse house) {
@@ -59,7 +62,7 @@ final class ClerkLedger {
     /** Reads what the doubts about this command or its refusal depend on, unless that is known well enough. */
     void lookUp(SaleWord command, SaleInfo sale) {
         if (ClerkEntry.mayChangeBill(command, sale)
-                || command.bidKind() == BidKind.MAXIMUM
+                || command.bidKind() == BidKind.MAXIMUM && !isSilent
                 || command.paddle() != 0 && !hasAsked) {
             readInPassing();
             lookedUp.add(command.paddle());
@@ -115,6 +118,7 @@ final class ClerkLedger {
 
     private void readInPassing() {
         hasAsked = true;
+        isSilent = true;
         askedNs = System.nanoTime();
         await(house.ledger()
                 .thenApply(this::remember)
@@ -123,6 +127,7 @@ final class ClerkLedger {
     }
 
     private Ledger remember(Ledger ledger) {
+        isSilent = false;
         last = ledger;
         names = RoomPaddles.names(ledger);
         return ledger;
