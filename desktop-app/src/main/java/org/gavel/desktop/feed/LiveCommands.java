@@ -24,6 +24,9 @@ import org.gavel.protocol.wire.Message;
 
 /** Sends faults to the cluster's nodes through a console, and starts nodes on this machine. */
 final class LiveCommands implements NodeCommands {
+    /** A node needs up to 3 s to shut down, and only then does its supervisor start the stand-in that can restart it. */
+    private static final long STAND_IN_MS_MAX = 10_000;
+
     private final AuctionHouse house;
     private final ConsoleAccess console;
     private final LocalNodes local;
@@ -98,11 +101,7 @@ final class LiveCommands implements NodeCommands {
     @Override
     public CompletableFuture<Void> restart(Uid node) {
         if (isKeptDown(node)) {
-            return heal(reply -> reply.node().uid().equals(node)).thenAccept(healed -> {
-                if (healed.isEmpty()) {
-                    throw new NoAnswerException("its machine does not answer; check that 'gavel-node node' still runs there");
-                }
-            });
+            return endDowntime(node, System.currentTimeMillis() + STAND_IN_MS_MAX);
         }
         if (local.whyNoRestart(node).isPresent()) {
             return local.restart(node);
@@ -113,6 +112,17 @@ final class LiveCommands implements NodeCommands {
                 buffer.notStarting(node.toString());
             }
         });
+    }
+
+    /** Asks the node's stand-in, and searches again while the node may still be exiting. One that is shutting down cannot be healed. */
+    private CompletableFuture<Void> endDowntime(Uid node, long untilMs) {
+        return heal(reply -> reply.node().uid().equals(node) && reply.faults().stream().noneMatch(fault -> fault.kind() == InjectedFault.Kind.SHUTDOWN))
+            .thenCompose(healed -> {
+                if (healed.isEmpty() && System.currentTimeMillis() >= untilMs) {
+                    throw new NoAnswerException("its machine does not answer; check that 'gavel-node node' still runs there");
+                }
+                return healed.isEmpty() ? endDowntime(node, untilMs) : CompletableFuture.completedFuture(null);
+            });
     }
 
     @Override
