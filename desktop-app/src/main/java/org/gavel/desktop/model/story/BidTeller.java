@@ -87,8 +87,7 @@ final class BidTeller implements Teller {
                         " bid " + amount,
                         repaired.isEmpty()
                                 ? "Entry " + index + ", " + outcome
-                                : "Entry " + index + " was sent again to "
-                                        + Draft.list(repaired.stream(), "participants"),
+                                : "Entry " + index + " was sent again to " + Draft.participants(repaired),
                         repaired.isEmpty()));
         return draft.finish(StoryKind.BID, submitted.peer(), summary);
     }

@@ -33,6 +33,9 @@ final class Draft {
     /** A caption names no more than this many parties. */
     private static final int NAMED_MAX = 4;
 
+    /** People choose their own names, of which a caption has room for this many characters. */
+    private static final int PEOPLE_CHARS_MAX = 30;
+
     /** What the app knows of an auction. */
     record AuctionName(String auctionId, String title) {
         static final AuctionName UNKNOWN = new AuctionName("", "the auction");
@@ -207,6 +210,12 @@ final class Draft {
             return last == 0 ? all.get(0) : all.size() + " " + plural;
         }
         return String.join(", ", all.subList(0, last)) + " and " + all.get(last);
+    }
+
+    /** Lists participants, or counts them if they are many or their names are long. */
+    static String participants(List<String> names) {
+        String listed = list(names.stream(), "participants");
+        return names.size() > 1 && listed.length() > PEOPLE_CHARS_MAX ? names.size() + " participants" : listed;
     }
 
     /** Keeps the first event for each party. */

@@ -199,6 +199,6 @@ final class EntrySteps {
     }
 
     private String participants(List<TraceEvent> events) {
-        return Draft.list(events.stream().map(draft::client), "participants");
+        return Draft.participants(events.stream().map(draft::client).toList());
     }
 }
