@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { Connection } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/connection.js";
+import { Outbox } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/outbox.js";
 import { Sales } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/sales.js";
 import { Servers } from "../../../node-headless/server/src/main/resources/org/gavel/node/web/page/servers.js";
 import { virtualTime } from "./virtual-time.js";
@@ -17,12 +18,14 @@ async function openPage(context) {
   const machines = Object.fromEntries(NAMES.map((name) => [name, { probeMs: 10, bidMs: 50, status: 200 }]));
   const asked = { event: [], bids: [], events: [] };
   const aborted = [];
+  const offers = [];
   context.mock.method(Math, "random", () => 0.99);
-  context.mock.method(globalThis, "fetch", (url, { signal }) => {
-    const [, name, route] = url.match(/^(\w+)\/api\/v1\/(\w+)/);
+  context.mock.method(globalThis, "fetch", (url, { signal, body: offer }) => {
+    const [, name, route] = url.match(/^(\w+)\/api\/v1\/(?:sales\/.*\/)?(\w+)/);
     const machine = machines[name];
     const body = { name, cluster: machine.cluster ?? "hall", connected: !machine.isCutOff, servers: NAMES };
     asked[route].push(name);
+    if (offer) offers.push(JSON.parse(offer));
     return new Promise((resolve, reject) => {
       const answer = () => {
         const status = route === "bids" ? machine.status : 200;
@@ -40,7 +43,7 @@ async function openPage(context) {
   await time.advance(1000);
   const answers = [];
   const bid = () => servers.request("/bids", BID).then(({ status, body }) => answers.push([status, body.name]));
-  return { time, ...machines, servers, asked, aborted, answers, bid };
+  return { time, ...machines, servers, asked, aborted, offers, answers, bid };
 }
 
 function follow(context, servers) {
@@ -165,4 +168,22 @@ test("a phone that has slept does not send its old bid to another machine", asyn
   time.sleep(600_000);
   await time.advance(7000);
   assert.deepEqual([servers.current, answers, asked.bids], ["west", [[0, undefined]], ["east"]]);
+});
+
+test("a phone that falls asleep at any moment of an outage only asks about its old bid", async (context) => {
+  for (let awakeMs = 0; awakeMs < 20_000; awakeMs += 250) {
+    await context.test(`after ${awakeMs} ms`, async (moment) => {
+      const { time, east, west, north, servers, offers } = await openPage(moment);
+      const session = { guest: { token: "token" }, credentials: { token: "token" } };
+      follow(moment, servers);
+      for (const machine of [east, west, north]) machine.isUnplugged = true;
+      new Outbox(new Map(), { servers, session }, () => {}).place({ lot: "1", title: "", sale: {} }, "amountCents", 5);
+      await time.advance(awakeMs);
+      time.sleep(600_000);
+      offers.length = 0;
+      for (const machine of [east, west, north]) machine.isUnplugged = false;
+      await time.advance(15_000);
+      assert.deepEqual(offers, [{ amountCents: 5, onlyRepeat: true }]);
+    });
+  }
 });

@@ -121,7 +121,7 @@ export class Outbox {
     if (this.#sending.has(delivery)) return;
     this.#sending.add(delivery);
     for (let pauses = 0, denials = 0; ; pauses++) {
-      // The phone may fall asleep during the search for a server, so the bid's age is checked after it.
+      // The guest may dismiss the bid or sign out during the search for a server, so the bid is looked up after it.
       await servers.choose();
       const bid = find();
       if (!bid) break;

@@ -89,18 +89,20 @@ export class Servers extends EventTarget {
 
   /**
    * Sends a request, which must be idempotent: if the page moves meanwhile, the new server is asked as well.
+   * It is sent soon or not at all, because the guest of a phone that has slept may no longer want a bid.
    * @param {string} path
    * @param {import("./http.js").Options} options
    * @returns {ReturnType<typeof send>}
    */
   async request(path, options) {
-    if (!(await this.choose())) {
-      this.reconsider();
-      return { status: 0, body: {} };
-    }
+    const startMs = Date.now();
+    const isLate = () => Math.abs(Date.now() - startMs) > REQUEST_TIMEOUT_MS;
+    const server = await this.choose();
+    if (!server) this.reconsider();
+    if (!server || isLate()) return { status: 0, body: {} };
     const waiting = new AbortController();
     this.#checkDuring(waiting.signal);
-    const answer = await this.#firstAnswer(path, options, waiting.signal);
+    const answer = await this.#firstAnswer(path, options, isLate, waiting.signal);
     waiting.abort();
     return answer;
   }
@@ -118,23 +120,21 @@ export class Servers extends EventTarget {
    * Returns the first answer of any server that is asked, or the failure of the last one.
    * @param {string} path
    * @param {import("./http.js").Options} options
+   * @param {() => boolean} isLate
    * @param {AbortSignal} waiting
    * @returns {ReturnType<typeof send>}
    */
-  #firstAnswer(path, options, waiting) {
-    const startMs = Date.now();
+  #firstAnswer(path, options, isLate, waiting) {
     let attempts = 0;
     return new Promise((resolve) => {
       const ask = async () => {
-        // A phone that has slept must not send a bid that its guest may no longer want.
-        if (Math.abs(Date.now() - startMs) > REQUEST_TIMEOUT_MS) return;
         const [server, attempt] = [this.current, ++attempts];
         const answer = await send(server, path, options, REQUEST_TIMEOUT_MS, waiting);
         if (waiting.aborted || (attempt < attempts && isUnanswered(answer.status))) return;
         if (!answer.status || answer.status >= 500) this.reconsider(server);
         resolve(answer);
       };
-      this.addEventListener("move", ask, { signal: waiting });
+      this.addEventListener("move", () => isLate() || ask(), { signal: waiting });
       ask();
     });
   }
