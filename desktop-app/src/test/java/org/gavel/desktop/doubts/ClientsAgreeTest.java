@@ -17,6 +17,7 @@ import org.gavel.node.client.prompts.Assessment;
 import org.gavel.node.client.prompts.Doubt;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.LedgerException;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,8 +51,7 @@ class ClientsAgreeTest {
 
     static LongStream seeds() {
         long first = Long.getLong("gavel.firstSeed", 1);
-        return LongStream.range(
-                first, first + Long.getLong("gavel.seeds", Boolean.getBoolean("gavel.exhaustive") ? 40 : 2));
+        return LongStream.range(first, first + Long.getLong("gavel.seeds", TestProfile.size(2, 40)));
     }
 
     @ParameterizedTest

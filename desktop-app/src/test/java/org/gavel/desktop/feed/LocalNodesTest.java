@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Starts real nodes as the app's Start a node does. */
-@Tag("ci")
+@Tag("release")
 class LocalNodesTest {
     private final String cluster = "own-" + UUID.randomUUID();
     private final int port = NodeProcesses.freePort();

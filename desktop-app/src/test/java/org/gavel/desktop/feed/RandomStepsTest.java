@@ -33,6 +33,7 @@ import org.gavel.protocol.wire.DatagramHeader;
 import org.gavel.protocol.wire.Envelope;
 import org.gavel.protocol.wire.InjectedFault;
 import org.gavel.protocol.wire.MessageCodec;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -57,7 +58,7 @@ class RandomStepsTest {
             StepReport report) {}
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Long.getLong("gavel.seeds", Boolean.getBoolean("gavel.exhaustive") ? 6 : 2));
+        return LongStream.rangeClosed(1, Long.getLong("gavel.seeds", TestProfile.size(2, 6)));
     }
 
     private void open(long seed) {

@@ -138,6 +138,7 @@ class DeskTest {
         studio.awaitText("#checkout-collected", "Collected");
     }
 
+    @Tag("release")
     @ParameterizedTest
     @EnumSource(names = {"AUCTIONS", "CHECKOUT"})
     void shouldKeepANoticeFromAnyScreenOffTheAmountDue(ScreenId origin) {
@@ -176,6 +177,7 @@ class DeskTest {
         studio.awaitText("#" + Ids.Sale.RESULTS, "Quilt");
     }
 
+    @Tag("release")
     @Test
     void shouldShowWhatEachSellerHasRaised() {
         openResults();
@@ -218,6 +220,7 @@ class DeskTest {
                 .containsExactlyInAnyOrder(60_00L, 20_00L);
     }
 
+    @Tag("release")
     @Test
     void shouldKeepTheTypedSettingsWhenTheCurrencyIsRefused() {
         studio.answer(house.changeEvent(new EventChange.SetField(EventField.CURRENCY, "€")));

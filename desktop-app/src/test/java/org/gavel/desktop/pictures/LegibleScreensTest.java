@@ -23,6 +23,7 @@ import org.gavel.desktop.feed.SimulatedFeed;
 import org.gavel.desktop.model.preferences.Preferences;
 import org.gavel.desktop.shell.MainWindow;
 import org.gavel.desktop.testing.TestWindow;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,8 +40,7 @@ class LegibleScreensTest {
     private static final int HEIGHT = 768;
     private static final int LAYOUT_PASSES = 3;
     private static final int STEPS_INTO_ELECTION = 16;
-    private static final boolean IS_SAMPLE =
-            !Boolean.getBoolean("gavel.exhaustive") && System.getProperty("gavel.review") == null;
+    private static final boolean IS_SAMPLE = !TestProfile.isFull() && System.getProperty("gavel.review") == null;
     private static final String SAMPLE_FAULTS = "KILL,KILL_VOTERS,PARTITION,MAJORITY_LOST";
 
     private static final int USUAL_PX = Preferences.defaults().fontPx();

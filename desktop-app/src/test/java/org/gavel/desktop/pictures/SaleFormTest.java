@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Prepares a sale from a list, in the window and on a simulated cluster. */
 @Tag("ci")
 class SaleFormTest {
+    @Tag("release")
     @Test
     void shouldShowEveryAmountOfThePreviewWhole(@TempDir Path folder) throws IOException {
         Path list = Files.writeString(folder.resolve("fair.csv"), "Item,Start,Value\nQuilt,1250.50 CHF,12500 CHF\n");
@@ -40,6 +41,7 @@ class SaleFormTest {
         }
     }
 
+    @Tag("release")
     @Test
     void shouldLetTheUserChooseTheEncodingOfAList(@TempDir Path folder) throws IOException {
         Charset turkish = Charset.forName("windows-1254");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks what a small window keeps on show once there is an auction. */
-@Tag("ci")
+@Tag("release")
 class SmallWindowTest {
     @Test
     void shouldOpenTheVotesWithTheFirstAuction() {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Ends the app from outside while its window is busy. */
-@Tag("ci")
+@Tag("release")
 class InterruptTest {
     @Test
     void shouldPrintNoStackTraceWhenEndedDuringAReplay(@TempDir Path home) throws Exception {

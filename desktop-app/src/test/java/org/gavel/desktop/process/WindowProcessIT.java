@@ -71,6 +71,7 @@ class WindowProcessIT {
         }
     }
 
+    @Tag("release")
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no zombie processes")
     void shouldEndWithTheFirstProcessThoughNobodyCollectsIt() throws Exception {
@@ -117,6 +118,7 @@ class WindowProcessIT {
         }
     }
 
+    @Tag("release")
     @Test
     @EnabledOnOs(value = OS.LINUX, disabledReason = "Windows and macOS always have a display")
     void shouldSayWhatCanBeDoneWithoutADisplay() throws Exception {
@@ -139,6 +141,7 @@ class WindowProcessIT {
         assertThat(WindowProcess.cache(home)).doesNotExist();
     }
 
+    @Tag("release")
     @Test
     void shouldNameAWrongCardInsteadOfDrawingAnEmptyWindow() throws Exception {
         Path picture = home.resolve("nothing.png");
@@ -149,6 +152,7 @@ class WindowProcessIT {
         assertThat(picture).doesNotExist();
     }
 
+    @Tag("release")
     @Test
     void shouldLookWhereTheSettingsThatStaySayThoughTheirWordsAreForOthers() throws Exception {
         Files.writeString(Files.createDirectories(WindowProcess.settingsFolder(home)).resolve("config"), "bind = nosuch0\npassphrase-file = " + home.resolve("not-for-everybody"));

@@ -70,6 +70,7 @@ class MainWindowTest {
         TestWindow.await("the cluster is in front", () -> window.window().front().id() == ScreenId.CLUSTER);
     }
 
+    @Tag("release")
     @Test
     void shouldGiveTheKeyboardToTheScreenThatComesToTheFront() {
         TestWindow.await("6 of 6 nodes responding", () -> text(Ids.ALIVE_COUNT).equals("6 of 6 nodes responding"));
@@ -92,6 +93,7 @@ class MainWindowTest {
         return false;
     }
 
+    @Tag("release")
     @Test
     void shouldKeepTheLiveClustersWarningsOffALesson() {
         for (int i = 0; i < 6; i++) {
@@ -104,6 +106,7 @@ class MainWindowTest {
         TestWindow.await("no warning", () -> !TestWindow.call(banners::isVisible));
     }
 
+    @Tag("release")
     @Test
     void shouldTellTheProtocolsWordsOnRequestAlone() {
         for (int i = 0; i < 4; i++) {
@@ -121,6 +124,7 @@ class MainWindowTest {
         TestWindow.await("the protocol's", () -> robot.lookup(details).tryQuery().isPresent());
     }
 
+    @Tag("release")
     @Test
     void shouldListTheKeysByF1AndByAQuestionMark() {
         for (boolean byF1 : new boolean[] {true, false}) {

@@ -97,6 +97,7 @@ class ReplayControllerTest {
         }
     }
 
+    @Tag("release")
     @Test
     void shouldKeepTheRecordingAndTheElectionsEventsAfterAStepBack() {
         SimulatedFeed feed = SimulatedFeed.open(VirtualTime.clock(), 7, 3, new Uid(7), "mika");

@@ -45,6 +45,7 @@ class AuctionCheckTest {
         }
     }
 
+    @Tag("release")
     @Test
     void shouldCountTheWholeWaitOfABidThatIsAnsweredAfterItsTimeout() {
         try (CheckedAuction auction = new CheckedAuction()) {
@@ -71,6 +72,7 @@ class AuctionCheckTest {
         }
     }
 
+    @Tag("release")
     @Test
     void shouldSayWhatItCouldNotCheck() {
         try (CheckedAuction auction = new CheckedAuction()) {

@@ -24,6 +24,7 @@ import org.gavel.protocol.explain.MessageKey;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -36,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("release")
 class OneStoryTest {
     private static final String LAMP = "lamp-1";
-    private static final int SEEDS = Boolean.getBoolean("gavel.exhaustive") ? 60 : 8;
+    private static final int SEEDS = TestProfile.size(8, 60);
 
     private static final int CROWD = 10;
     private static final long TICK_MS = 500;

@@ -23,6 +23,7 @@ import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,8 +58,7 @@ class RandomStoriesTest {
 
     static LongStream seeds() {
         long first = Long.getLong("gavel.firstSeed", 1);
-        return LongStream.range(
-                first, first + Long.getLong("gavel.seeds", Boolean.getBoolean("gavel.exhaustive") ? 100 : 4));
+        return LongStream.range(first, first + Long.getLong("gavel.seeds", TestProfile.size(4, 100)));
     }
 
     @ParameterizedTest

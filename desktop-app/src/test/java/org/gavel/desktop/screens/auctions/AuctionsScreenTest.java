@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("ci")
 class AuctionsScreenTest extends AuctionsWindow {
+    @Tag("release")
     @Test
     void shouldOfferOneButtonOnAnEmptyBoard() {
         open(false);
@@ -37,6 +38,7 @@ class AuctionsScreenTest extends AuctionsWindow {
         assertThat(TestWindow.call(this::placeholder)).isEmpty();
     }
 
+    @Tag("release")
     @Test
     void shouldKeepNamesOfSixtyLettersWithinTheWindow() {
         String sixty = "bidder-with-a-name-of-sixty-letters-because-somebody-wants-it";
@@ -70,6 +72,7 @@ class AuctionsScreenTest extends AuctionsWindow {
         assertThat(isThere(Ids.Auctions.START_FORM)).isFalse();
     }
 
+    @Tag("release")
     @Test
     void shouldLetTheKeyboardWalkTheBoardAndFilterIt() {
         open(false, Auctions.info("lamp-1", "lamp", "running", 4_000, "noa", 2, 60_000), Auctions.info("vase-2", "vase", "running", 9_000, null, 0, 30_000));
@@ -109,6 +112,7 @@ class AuctionsScreenTest extends AuctionsWindow {
         assertThat(house.bids.get(0).amountCents()).isEqualTo(7_500);
     }
 
+    @Tag("release")
     @Test
     void shouldWithdrawTheMessageOfALowerPriceOnceThePersonLeadsAgain() {
         openOnLamp();

@@ -37,6 +37,7 @@ class BidFormTest extends AuctionsWindow {
                         .toString()));
     }
 
+    @Tag("release")
     @Test
     void shouldNotTypeTheShortcutKeyIntoTheAmount() {
         openOnLamp();
@@ -65,6 +66,7 @@ class BidFormTest extends AuctionsWindow {
         assertThat(house.bids).hasSize(1);
     }
 
+    @Tag("release")
     @Test
     void shouldReportTheAnswerAfterTheUserSelectedAnotherAuction() {
         open(
@@ -110,6 +112,7 @@ class BidFormTest extends AuctionsWindow {
     }
 
     /** All nodes were restarted, so a new auction has the same ID. */
+    @Tag("release")
     @Test
     void shouldClearTheAnswerWhenANewAuctionReusesTheId() {
         openOnLamp();
@@ -123,6 +126,7 @@ class BidFormTest extends AuctionsWindow {
         TestWindow.await("an empty bid form", () -> !message().contains("accepted"));
     }
 
+    @Tag("release")
     @Test
     void shouldFocusTheAmountByShortcutAndThenTreatLettersAsText() {
         openOnLamp();
@@ -182,6 +186,7 @@ class BidFormTest extends AuctionsWindow {
         });
     }
 
+    @Tag("release")
     @Test
     void shouldNotMoveTheButtonWhenTheMessageChanges() {
         openOnLamp();
@@ -193,6 +198,7 @@ class BidFormTest extends AuctionsWindow {
         assertThat(house.bids).isEmpty();
     }
 
+    @Tag("release")
     @Test
     void shouldKeepTheFocusOnTheAmountAfterABidByKeyboard() {
         openOnLamp();
@@ -223,6 +229,7 @@ class BidFormTest extends AuctionsWindow {
         TestWindow.await("the late answer", () -> message().equals("Your bid of 60.00 was accepted."));
     }
 
+    @Tag("release")
     @Test
     void shouldReportATimedOutBidInANoticeOnceTheFormHasMovedOn() {
         openOnLamp();
@@ -238,6 +245,7 @@ class BidFormTest extends AuctionsWindow {
                 () -> robot.lookup("Your bid of 60.00 was accepted").tryQuery().isPresent());
     }
 
+    @Tag("release")
     @Test
     void shouldLeaveWhatWasTypedWhenThePriceMoves() {
         openOnLamp();
@@ -248,6 +256,7 @@ class BidFormTest extends AuctionsWindow {
         assertThat(window.find(Ids.Auctions.BID, Button.class).isDisabled()).isTrue();
     }
 
+    @Tag("release")
     @Test
     void shouldShowTheStatusOfTheUsersBidWithoutAQuorum() {
         openOnLamp();
@@ -266,6 +275,7 @@ class BidFormTest extends AuctionsWindow {
                 .isEqualTo("You are winning.");
     }
 
+    @Tag("release")
     @Test
     void shouldNotReportAFailoverForAnAuctionThatIsStarting() {
         open(false, Auctions.info("lamp-1", "lamp", "electing", 0, null, 0, 0));
@@ -273,6 +283,7 @@ class BidFormTest extends AuctionsWindow {
     }
 
     /** The app may receive the opening event before the manager learns that it was committed. */
+    @Tag("release")
     @Test
     void shouldNotReportAFailoverForAPendingAuctionThatHasOpened() {
         openOnLamp();

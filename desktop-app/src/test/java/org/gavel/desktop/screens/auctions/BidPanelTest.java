@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the card beside the ring. */
-@Tag("ci")
+@Tag("release")
 class BidPanelTest extends AuctionsWindow {
     @Test
     void shouldTakeABidDuringAnElectionAndLockTheAuctionsScreenToo() {

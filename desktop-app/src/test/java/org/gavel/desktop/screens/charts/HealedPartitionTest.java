@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The manager learns of the bids beyond a partition all at once, when the network heals. */
-@Tag("ci")
+@Tag("release")
 class HealedPartitionTest {
     private static final String LAMP = "lamp-1";
 

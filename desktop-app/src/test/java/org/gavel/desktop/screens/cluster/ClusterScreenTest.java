@@ -84,6 +84,7 @@ class ClusterScreenTest {
         }), PICTURES.resolve(name + ".png"));
     }
 
+    @Tag("release")
     @Test
     void shouldWalkRoundTheRingByArrowKeysAndInspectByEnter() {
         open();
@@ -100,6 +101,7 @@ class ClusterScreenTest {
         assertThat(TestWindow.call(() -> window.window().scene().getFocusOwner().getId())).isEqualTo(ClusterIds.section("election"));
     }
 
+    @Tag("release")
     @Test
     void shouldStartWithTheInspectorClosedAndCloseItByItsButtonOrEscape() {
         open();
@@ -114,6 +116,7 @@ class ClusterScreenTest {
         TestWindow.await("Activity is back", () -> window.find(ClusterIds.ACTIVITY, Node.class).isVisible());
     }
 
+    @Tag("release")
     @Test
     void shouldTellAScreenReaderWhoItIsAndHowItIs() {
         open();
@@ -122,6 +125,7 @@ class ClusterScreenTest {
         TestWindow.await("dead", () -> figure(2).getAccessibleText().equals("amber, node ID cdde, idle, dead: its process has exited"));
     }
 
+    @Tag("release")
     @Test
     void shouldExplainEveryValueOfTheInspectorInSightAndToAScreenReader() {
         open();
@@ -168,6 +172,7 @@ class ClusterScreenTest {
     }
 
     /** Whoever was killed seldom answers, and with its disk it may be back, as the same, before its answer is given up. */
+    @Tag("release")
     @Test
     void shouldCallAKillFailedOnlyWhereTheNodeLivedOn() {
         open();
@@ -183,6 +188,7 @@ class ClusterScreenTest {
         assertThat(robot.lookup("Kill amber failed").tryQuery()).isEmpty();
     }
 
+    @Tag("release")
     @Test
     void shouldPauseForAsLongAsThePersonSays() {
         open();
@@ -211,6 +217,7 @@ class ClusterScreenTest {
         TestWindow.await("the command", () -> feed.asked.equals(List.of("isolate bccd 20000")));
     }
 
+    @Tag("release")
     @Test
     void shouldForgetOnlyADeadNodeAndOnlyAfterTheQuestion() {
         open();
@@ -265,6 +272,7 @@ class ClusterScreenTest {
         TestWindow.await("all have ended", () -> robot.lookup("No cluster named “test” was found").tryQuery().isPresent());
     }
 
+    @Tag("release")
     @ParameterizedTest
     @ValueSource(ints = {14, 18})
     void shouldFitTheRingAndTheInspectorsActionsIntoTheSmallestWindow(int fontPx) throws IOException {
@@ -290,6 +298,7 @@ class ClusterScreenTest {
         }
     }
 
+    @Tag("release")
     @Test
     void shouldSayWhyANodeWithoutAllowFaultsCannotBeKilled() {
         feed.say(Statuses.allowingFaults(Statuses.member(1, RING), false));
@@ -318,6 +327,7 @@ class ClusterScreenTest {
         window.find(Ids.READ_ONLY_CHIP, Label.class);
     }
 
+    @Tag("release")
     @Test
     void shouldSayThatNobodyIsHeardAndWhatCanBeDone() throws IOException {
         open(new FakeFeed(), TestWindow.preferences(), false, 0);
@@ -330,6 +340,7 @@ class ClusterScreenTest {
         picture("cluster-empty");
     }
 
+    @Tag("release")
     @Test
     void shouldOfferTheSameByAClickOnTheRightButton() {
         open();

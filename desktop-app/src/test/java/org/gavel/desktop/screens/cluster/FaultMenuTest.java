@@ -39,7 +39,7 @@ import org.junit.jupiter.api.Test;
 import org.testfx.api.FxRobot;
 
 /** Causes each fault from the menu, and checks that it acts, is drawn, and ends. */
-@Tag("ci")
+@Tag("release")
 class FaultMenuTest {
     private final FxRobot robot = new FxRobot();
     private TestWindow window;
@@ -139,7 +139,6 @@ class FaultMenuTest {
     }
 
     @Test
-    @Tag("release")
     void shouldKeepARealNodeDownUntilItIsRestarted() throws IOException {
         try (LiveWindow live = LiveWindow.open(0);
                 NodeProcesses machine = new NodeProcesses(JvmLauncher.current())) {

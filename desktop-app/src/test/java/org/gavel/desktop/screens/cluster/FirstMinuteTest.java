@@ -118,7 +118,7 @@ class FirstMinuteTest {
         return auctions.get(0);
     }
 
-    @Tag("ci")
+    @Tag("release")
     @Test
     void shouldLeadFromStartToEndByKeyboardWithoutMovingTheRing() {
         simulate();
@@ -215,7 +215,7 @@ class FirstMinuteTest {
         clickUntil("election-skip", () -> progress.getText().equals("3 of 3 steps done"));
     }
 
-    @Tag("ci")
+    @Tag("release")
     @ParameterizedTest
     @ValueSource(ints = {1_200, 1_366})
     void shouldShowTheWholeHintAboutTheNameOnASmallLaptop(int width) {

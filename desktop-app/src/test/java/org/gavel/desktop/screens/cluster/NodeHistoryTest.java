@@ -32,6 +32,7 @@ import org.gavel.protocol.monitor.EntrySummary;
 import org.gavel.protocol.monitor.LogLine;
 import org.gavel.protocol.monitor.LogPage;
 import org.gavel.protocol.wire.InjectedFault;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -40,7 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Causes random faults in a simulation. It compares each node's episodes and the Activity list with what the simulator
  * did, each replay with its election's story, and each log entry's label across the replicas.
  */
-@Tag("ci")
+@Tag("release")
 class NodeHistoryTest {
     private static final String AUCTION = "lamp-1";
     private static final String USER = "Prof";
@@ -85,7 +86,7 @@ class NodeHistoryTest {
      */
     static LongStream seeds() {
         long first = Long.getLong("gavel.seed", 1);
-        long count = Long.getLong("gavel.seeds", Boolean.getBoolean("gavel.exhaustive") ? 100 : 4);
+        long count = Long.getLong("gavel.seeds", TestProfile.size(1, 100));
         return LongStream.concat(
                 LongStream.range(first, first + count),
                 LongStream.of(104, 131_000_042, 131_000_056, 131_000_076, 131_000_079, 131_000_092));

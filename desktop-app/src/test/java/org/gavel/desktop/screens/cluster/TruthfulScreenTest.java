@@ -4,9 +4,10 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,8 +29,7 @@ class TruthfulScreenTest {
 
     static LongStream seeds() {
         long first = Long.getLong("gavel.firstSeed", 1);
-        return LongStream.range(
-                first, first + Long.getLong("gavel.seeds", Boolean.getBoolean("gavel.exhaustive") ? 150 : 9));
+        return LongStream.range(first, first + Long.getLong("gavel.seeds", TestProfile.size(9, 150)));
     }
 
     @ParameterizedTest
@@ -39,9 +39,15 @@ class TruthfulScreenTest {
         play(seed, FAULTS, FaultyCluster::next);
     }
 
+    static Stream<FaultyCluster.Fault> faults() {
+        return Stream.of(FaultyCluster.Fault.values())
+                .filter(fault -> fault != FaultyCluster.Fault.RESTART)
+                .filter(fault -> TestProfile.isFull() || fault.ordinal() % 3 == 0);
+    }
+
     @Tag("ci")
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "RESTART")
+    @MethodSource("faults")
     void shouldSayWhatIsTrueAfterEachKindOfFault(FaultyCluster.Fault fault) {
         play(fault.ordinal(), 1, (cluster, random) -> cluster.cause(fault, random));
     }

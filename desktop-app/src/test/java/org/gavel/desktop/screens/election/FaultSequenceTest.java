@@ -27,6 +27,7 @@ import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.host.simulation.SimulatedHost;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,7 +63,7 @@ class FaultSequenceTest {
 
     /** Each sequence of the sample, and 213, has exposed a different false picture. */
     static LongStream seeds() {
-        return Boolean.getBoolean("gavel.exhaustive")
+        return TestProfile.isFull()
                 ? LongStream.concat(LongStream.range(0, 200), LongStream.of(213))
                 : LongStream.of(5, 13, 16, 17, 22, 24, 37, 119, 178);
     }
@@ -84,7 +85,7 @@ class FaultSequenceTest {
 
     /** Seed 104 hides an election from the app, and in 123 the auctioneer also becomes the manager. */
     static LongStream labSeeds() {
-        return Boolean.getBoolean("gavel.exhaustive") ? LongStream.range(100, 140) : LongStream.of(104, 123);
+        return TestProfile.isFull() ? LongStream.range(100, 140) : LongStream.of(104, 123);
     }
 
     @ParameterizedTest

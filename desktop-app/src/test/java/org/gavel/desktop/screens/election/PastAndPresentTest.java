@@ -13,6 +13,7 @@ import org.gavel.node.verification.simulation.SimulatedClient;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.node.verification.simulation.World;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Bids and causes faults during replays, on a lossy network. In every frame, the ring either shows the present or is
  * marked as the past. {@code -Dgavel.firstSeed} and {@code -Dgavel.seeds} choose other seeds.
  */
-@Tag("ci")
+@Tag("release")
 class PastAndPresentTest {
     private static final String LAMP = "lamp-1";
     private static final int ROUNDS = 3;
@@ -40,8 +41,7 @@ class PastAndPresentTest {
 
     static LongStream seeds() {
         long first = Long.getLong("gavel.firstSeed", 1);
-        return LongStream.range(
-                first, first + Long.getLong("gavel.seeds", Boolean.getBoolean("gavel.exhaustive") ? 300 : 3));
+        return LongStream.range(first, first + Long.getLong("gavel.seeds", TestProfile.size(3, 300)));
     }
 
     @ParameterizedTest

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Compares what each built-in lesson says with its ring and its diagram. A lesson is played until every outcome that it
  * can have has occurred. {@code -Dgavel.seeds=100} plays it at least 100 times.
  */
-@Tag("ci")
+@Tag("release")
 class LessonClaimsTest {
     private static final int SEEDS_MIN = Integer.getInteger("gavel.seeds", 2);
     private static final int SEEDS_MAX = Math.max(SEEDS_MIN, 20);

@@ -6,12 +6,13 @@ import java.util.stream.Stream;
 import org.gavel.desktop.screens.learn.lesson.LessonLibrary;
 import org.gavel.desktop.testing.WatchedWorld;
 import org.gavel.node.verification.simulation.World;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class LessonRepetitionTest {
     static Stream<String> lessons() {
-        return LessonLibrary.names().stream().limit(Boolean.getBoolean("gavel.exhaustive") ? Long.MAX_VALUE : 2);
+        return LessonLibrary.names().stream().limit(TestProfile.isFull() ? Long.MAX_VALUE : 2);
     }
 
     @ParameterizedTest

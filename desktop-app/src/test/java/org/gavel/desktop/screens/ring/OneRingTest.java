@@ -20,6 +20,7 @@ import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.trace.TraceEvent;
 import org.gavel.protocol.trace.TraceKind;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -39,7 +40,7 @@ class OneRingTest {
 
     static LongStream seeds() {
         long first = Long.getLong("gavel.firstSeed", 1);
-        return LongStream.range(first, first + Long.getLong("gavel.seeds", 8));
+        return LongStream.range(first, first + Long.getLong("gavel.seeds", TestProfile.size(2, 8)));
     }
 
     @ParameterizedTest

@@ -25,6 +25,7 @@ import org.gavel.desktop.ui.Ids;
 import org.gavel.node.verification.simulation.SimulatedNode;
 import org.gavel.protocol.monitor.LogLine;
 import org.gavel.protocol.monitor.LogPage;
+import org.gavel.testing.TestProfile;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -51,7 +52,7 @@ class StepExercisesTest {
 
     /** Each exercise uses one device, and with {@code gavel.exhaustive} the other one too. */
     static Stream<Boolean> keyboardFirst() {
-        return Stream.of(true, false).limit(Boolean.getBoolean("gavel.exhaustive") ? 2 : 1);
+        return Stream.of(true, false).limit(TestProfile.size(1, 2));
     }
 
     static Stream<Boolean> mouseFirst() {

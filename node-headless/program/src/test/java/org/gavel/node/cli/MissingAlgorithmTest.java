@@ -41,7 +41,7 @@ class MissingAlgorithmTest {
         assertBlamesTheRuntime("operator");
     }
 
-    @Tag("ci")
+    @Tag("release")
     @Test
     void shouldNotCallAnOperatorsKeyDamaged() throws Exception {
         String text = "amber kite lemon otter wire\noperator anna "

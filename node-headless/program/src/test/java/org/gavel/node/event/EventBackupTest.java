@@ -50,6 +50,7 @@ import org.gavel.protocol.web.SignIn;
 import org.gavel.protocol.web.WebDirectory;
 import org.gavel.protocol.web.WebGuest;
 import org.gavel.protocol.wire.MalformedException;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -230,7 +231,8 @@ class EventBackupTest {
     }
 
     static IntStream seeds() {
-        return IntStream.iterate(4, seed -> seed + 1).limit(Integer.getInteger("gavel.backupSeeds", 3));
+        return IntStream.iterate(4, seed -> seed + 1)
+                .limit(Integer.getInteger("gavel.backupSeeds", TestProfile.size(1, 3)));
     }
 
     /** Two seeds in three lose the computer of the auctioneer or the manager, just before or during the backup. */
@@ -422,6 +424,7 @@ class EventBackupTest {
         return new RestorableEvent(event.await(backUp(laptop)).join());
     }
 
+    @Tag("release")
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldKeepPaddlesBillsAndBackupsRightThroughAnyRestores(int seed) throws MalformedException {

@@ -44,7 +44,7 @@ class CommandsIT {
     }
 
     /** The cluster has nodes for one auction at a time, so the one that does not end comes last. */
-    @Tag("ci")
+    @Tag("release")
     @Test
     void shouldSellToTheHighestBidderAndRefuseWhatComesLater() throws Exception {
         closeByTheClock();
@@ -104,7 +104,7 @@ class CommandsIT {
         assertThat(explained.err()).as("all nodes told").isEmpty();
     }
 
-    @Tag("ci")
+    @Tag("release")
     @Test
     @EnabledOnOs(OS.LINUX)
     void shouldNotCallAFullDiskASuccess() throws Exception {
@@ -117,7 +117,7 @@ class CommandsIT {
         }
     }
 
-    @Tag("ci")
+    @Tag("release")
     @Test
     void shouldShowTheHouseToWhoeverHasNoHome() throws Exception {
         Path file = Files.writeString(home.resolve("no-folder"), "");
@@ -130,7 +130,7 @@ class CommandsIT {
         assertThat(ProcessCluster.exitCode(bid)).isEqualTo(2);
     }
 
-    @Tag("ci")
+    @Tag("release")
     @Test
     void shouldExitIfItsItemsAreNotForSaleInTheRingThatItJoins() throws Exception {
         Path file = Files.writeString(home.resolve("cakes.json"), "[{\"id\":\"cake\",\"title\":\"Cake\",\"startPriceCents\":500,\"incrementCents\":100}]");
@@ -140,7 +140,7 @@ class CommandsIT {
         assertThat(cluster.watched().await(c -> node.errorTail().contains("--items only fills a new cluster"), ProcessCluster.PATIENCE_MS)).as(node.errorTail()).isTrue();
     }
 
-    @Tag("ci")
+    @Tag("release")
     @ParameterizedTest(name = "{0} ends with {1} and says {2}")
     @CsvSource(delimiter = '|', textBlock = """
         start nosuchitem      | 4 | nosuchitem

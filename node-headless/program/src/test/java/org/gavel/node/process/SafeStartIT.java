@@ -56,6 +56,7 @@ class SafeStartIT {
         assertThat(ended.err()).contains(parts);
     }
 
+    @Tag("release")
     @Test
     void shouldRefuseToRunWithoutItsDefaultFolder() throws Exception {
         Files.writeString(home.resolve("machine-1"), "This file is where the folder would be.");

@@ -22,6 +22,7 @@ import org.gavel.protocol.client.AuctionList;
 import org.gavel.protocol.client.ClusterStatus;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("ci")
 class UnconfirmedBidsTest {
     private static final long FIRST_SEED = Long.getLong("gavel.firstSeed", 1);
-    private static final int SEEDS = Integer.getInteger("gavel.seeds", 12);
+    private static final int SEEDS = Integer.getInteger("gavel.seeds", TestProfile.size(3, 12));
     private static final String LAMP = "lamp-1";
     private static final int STEPS = 40;
 

@@ -14,6 +14,7 @@ import org.gavel.node.server.SimulatedCluster.Running;
 import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.host.simulation.Faults;
 import org.gavel.protocol.host.simulation.SimulatedHost;
+import org.gavel.testing.TestProfile;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,9 +24,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Counts the datagrams that a disturbance adds to those of an idle ring, for each member. */
 @Tag("ci")
 class FailureCostTest {
-    /** Rings of a hundred take a minute, so only {@code mvn -Prelease} runs them. */
-    private static final List<Integer> SIZES =
-            Boolean.getBoolean("gavel.exhaustive") ? List.of(10, 30, 100) : List.of(10, 30);
+    /** The larger rings take over a minute, so only {@code mvn -Prelease} runs them. */
+    private static final List<Integer> SIZES = TestProfile.isFull() ? List.of(10, 30, 100) : List.of(10);
 
     private static final long WINDOW_MS = 20_000;
     private static final long FOR_EVER_MS = 3_600_000;
@@ -107,7 +107,7 @@ class FailureCostTest {
         List<Arguments> cases = new ArrayList<>();
         for (Disturbance disturbance : Disturbance.values()) {
             boolean isOfOneNode = disturbance.compareTo(Disturbance.MACHINE_OF_FOUR_UNPLUGGED) < 0;
-            int seeds = isOfOneNode && Boolean.getBoolean("gavel.exhaustive") ? 5 : 1;
+            int seeds = isOfOneNode && TestProfile.isFull() ? 5 : 1;
             for (int size : SIZES) {
                 for (long seed = first; seed < first + seeds; seed++) {
                     cases.add(Arguments.of(disturbance, size, seed, false));

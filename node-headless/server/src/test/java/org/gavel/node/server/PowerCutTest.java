@@ -16,6 +16,7 @@ import org.gavel.protocol.client.StartRequest;
 import org.gavel.protocol.link.Links;
 import org.gavel.protocol.membership.Membership;
 import org.gavel.protocol.messages.AuctionMessage;
+import org.gavel.testing.TestProfile;
 import org.gavel.testing.TestSeed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -355,7 +356,7 @@ class PowerCutTest {
             cluster.run(150); // This is too short for a replacement.
         });
         auctioneer.host.powerOff();
-        cluster.run(HOUR_MS);
+        cluster.run(TestProfile.size(5, 60) * 60_000L);
         cluster.restartWithDisk(followers.get(2));
         cluster.run(20_000);
         assertThat(cluster.active(LAMP))

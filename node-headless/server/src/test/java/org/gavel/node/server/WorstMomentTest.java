@@ -44,7 +44,7 @@ class WorstMomentTest {
 
     static LongStream seeds() {
         Long one = Long.getLong("gavel.seed");
-        return one == null ? LongStream.rangeClosed(1, Long.getLong("gavel.seeds", TestProfile.size(15, 60))) : LongStream.of(one);
+        return one == null ? LongStream.rangeClosed(1, Long.getLong("gavel.seeds", TestProfile.size(5, 60))) : LongStream.of(one);
     }
 
     @ParameterizedTest(name = "seed {0}")

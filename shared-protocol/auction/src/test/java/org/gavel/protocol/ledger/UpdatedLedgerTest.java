@@ -10,14 +10,14 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares a ledger that is kept up to date with one that is computed from scratch. */
 @Tag("ci")
 class UpdatedLedgerTest {
-    private static final int SEEDS =
-            Integer.getInteger("gavel.seeds", Boolean.getBoolean("gavel.exhaustive") ? 60 : 15);
+    private static final int SEEDS = Integer.getInteger("gavel.seeds", TestProfile.size(15, 60));
     private static final List<String> SALES = List.of("live", "silent", "tokyo");
     private static final List<String> CURRENCIES = List.of("€", "eur", "¥", "", "CHF");
     private static final List<String> NAMES = List.of("", "", "Anna", "anna", "Ben");

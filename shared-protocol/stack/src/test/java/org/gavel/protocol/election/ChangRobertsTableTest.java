@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.util.Random;
 import java.util.stream.LongStream;
 import org.gavel.protocol.identity.Uid;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +19,7 @@ class ChangRobertsTableTest {
 
     @Test
     void shouldSendExactlyTwoNMinusOneTokensAtBestAndNTimesNPlusOneHalvesAtWorst() {
-        for (int n = 2; n <= 64; n++) {
+        for (int n = 2; n <= TestProfile.size(24, 64); n++) {
             int size = n;
             MessageCounts.Run best = MessageCounts.electOn(LongStream.rangeClosed(1, n).toArray());
             MessageCounts.Run worst = MessageCounts.electOn(LongStream.rangeClosed(1, n).map(i -> size + 1 - i).toArray());

@@ -103,6 +103,7 @@ class LessonsTest {
         }
     }
 
+    @Tag("release")
     @ParameterizedTest
     @MethodSource("lessons")
     void shouldSayWhatHappenedWhateverIsPredicted(String name) {

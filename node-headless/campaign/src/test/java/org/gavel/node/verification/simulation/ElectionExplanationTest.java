@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * counts the messages on the network. It runs whole clusters under all of the campaign's faults; use
  * {@code -Dgavel.seeds=1000} for more seeds.
  */
-@Tag("ci")
+@Tag("release")
 class ElectionExplanationTest {
     private static final long FIRST = TestSeed.or(1);
     private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(10, 40));

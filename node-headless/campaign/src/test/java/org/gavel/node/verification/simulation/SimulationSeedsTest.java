@@ -19,13 +19,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The campaign at the size that fits into a build: short runs, many seeds, all faults. By hand it is {@code simulate}. */
 @Tag("ci")
 class SimulationSeedsTest {
-    private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(30, 300));
-    private static final long SALE_SEEDS = Math.max(10, SEEDS / 15);
+    private static final long SEEDS = Long.getLong("gavel.seeds", TestProfile.size(15, 300));
+    private static final long SALE_SEEDS = Math.max(6, SEEDS / 15);
     private static final long CATALOGUE_SEEDS = Math.max(5, SEEDS / 15);
     private static final long GUEST_SEEDS = Math.max(4, SEEDS / 15);
     private static final long MACHINE_SEEDS = Math.max(10, SEEDS / 5);
     private static final long DISASTER_SEEDS = Math.max(10, SEEDS / 10);
-    private static final long LIVENESS_SEEDS = Math.max(4, SEEDS / 15);
+    private static final long LIVENESS_SEEDS = Math.max(2, SEEDS / 15);
     private static final long DURATION_MS = 60_000;
 
     @Test

@@ -18,6 +18,7 @@ import org.gavel.protocol.client.SaleInfo;
 import org.gavel.protocol.ledger.Bill;
 import org.gavel.protocol.ledger.Ledger;
 import org.gavel.protocol.ledger.ResultRow;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,7 +78,7 @@ class RandomNewsTest {
 
     static LongStream seeds() {
         long first = Long.getLong("gavel.firstSeed", 1);
-        long count = Long.getLong("gavel.seeds", Boolean.getBoolean("gavel.exhaustive") ? 200 : 5);
+        long count = Long.getLong("gavel.seeds", TestProfile.size(1, 200));
         return LongStream.concat(LongStream.of(REOPENING_SEEDS), LongStream.range(first, first + count));
     }
 

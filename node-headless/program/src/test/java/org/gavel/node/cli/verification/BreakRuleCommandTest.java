@@ -70,7 +70,7 @@ class BreakRuleCommandTest {
                 .anyMatch(line -> line.contains(RecordingLines.LOST_MARK + "\""));
     }
 
-    @Tag("ci")
+    @Tag("release")
     @Test
     void shouldShowTheSameScenarioWithTheRuleKept() {
         assertThat(program.run("break-rule", "commit-at-one", "--seed", "2", "--keep"))

@@ -170,7 +170,7 @@ class FolderCheckTest {
         assertThat(notices.isEmpty()).isEqualTo(kind == null);
     }
 
-    @Tag("ci")
+    @Tag("release")
     @ParameterizedTest(name = "{0} {1}, moved: {2}")
     @CsvSource({
         "NODE_JSON,EMPTY,false",

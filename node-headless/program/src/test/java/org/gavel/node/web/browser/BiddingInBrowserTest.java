@@ -70,6 +70,7 @@ class BiddingInBrowserTest extends SharedSale {
         page.find("button", "Set a maximum");
     }
 
+    @Tag("release")
     @Test
     void shouldBeOutbidAtOnceByAMaximumThatStaysSecret() throws Exception {
         rivalBids("maximumCents", 87_65);
@@ -84,6 +85,7 @@ class BiddingInBrowserTest extends SharedSale {
         page.awaitIn("region", "Message", "Outbid at once on " + title, "The price is €90.");
     }
 
+    @Tag("release")
     @Test
     void shouldKeepTheMaximumOpenWhenTheSecondTapOfADoubleTapMeetsCancel() throws Exception {
         arriveAtLot("Cleo");
@@ -159,6 +161,7 @@ class BiddingInBrowserTest extends SharedSale {
         assertThat(Set.copyOf(venue.bidKeys())).hasSize(1);
     }
 
+    @Tag("release")
     @Test
     void shouldIgnoreTapsWhileABidIsOnItsWay() throws Exception {
         arriveAtLot("Hana");
@@ -242,6 +245,7 @@ class BiddingInBrowserTest extends SharedSale {
         page.find("textbox", "Your name");
     }
 
+    @Tag("release")
     @Test
     void shouldFollowTheLedgerAfterTheHammer() throws Exception {
         int paddle = arriveAtLot("Nils");

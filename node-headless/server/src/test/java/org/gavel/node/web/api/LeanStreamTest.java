@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Records a full stream and a lean one of random sales, and has Node.js replay both through the page's own scripts. The
  * lean stream's reader stalls, opens lots and reconnects.
  */
-@Tag("ci")
+@Tag("release")
 @DisabledOnOs(OS.WINDOWS)
 class LeanStreamTest {
     private static final int SEEDS = 30;

@@ -135,6 +135,7 @@ class SaleRecoveryTest {
     }
 
     /** The lost computers were only cut off, and took bids of which the survivor knows nothing. */
+    @Tag("release")
     @ParameterizedTest
     @MethodSource("seeds")
     void shouldOverruleTheOldReplicasWhenTheyReturn(long seed) {

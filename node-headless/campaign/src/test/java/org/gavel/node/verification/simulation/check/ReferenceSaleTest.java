@@ -31,6 +31,7 @@ import org.gavel.protocol.auction.state.AuctionState;
 import org.gavel.protocol.identity.Uid;
 import org.gavel.protocol.wire.LogEntry;
 import org.gavel.testing.Attendance;
+import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Tag("ci")
 class ReferenceSaleTest {
-    private static final int SALES = Integer.getInteger("gavel.sales", 40);
+    private static final int SALES = Integer.getInteger("gavel.sales", TestProfile.size(10, 40));
     private static final int COMMANDS = 250;
     private static final long BUY_NOW_CENTS = 10_000;
     private static final String[] NUMBERS = {"1", "2", "2A", "2a", "3", "7"};

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.gavel.node.client.event.Protection;
 import org.gavel.node.verification.simulation.SimulatedNode;
@@ -14,7 +15,8 @@ import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -63,8 +65,14 @@ class EventUpgradeTest {
                 .sum();
     }
 
+    static Stream<Arguments> lateComputers() {
+        return IntStream.range(0, TestProfile.size(1, 3))
+                .boxed()
+                .flatMap(late -> Stream.of(Arguments.of(late, 0), Arguments.of(late, 25_000)));
+    }
+
     @ParameterizedTest
-    @CsvSource({"0,0", "1,0", "2,0", "0,25000", "1,25000", "2,25000"})
+    @MethodSource("lateComputers")
     void shouldUpgradeTwoComputersAndTheThirdLater(int late, long offBeforeMs) {
         Evening evening = Evening.beforeUpgrade(3, late);
         List<Number> contents = evening.contents();

@@ -36,6 +36,7 @@ class ReturningComputerTest {
     }
 
     /** The former manager wakes up with a view that lacks the newcomer, which has no manager at that time. */
+    @Tag("release")
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
     void shouldKeepItsLogsWhenAFormerManagerTurnsItAway(long seed) {
@@ -151,6 +152,7 @@ class ReturningComputerTest {
      * Two of five computers continue the event, and one of them is then lost. The other is unplugged while the three
      * that were given up return, so it misses their {@code Hello}. They are a majority of the old generation.
      */
+    @Tag("release")
     @ParameterizedTest
     @CsvSource({"true, false", "false, false", "true, true", "false, true"})
     void shouldSupersedeAnOldMajorityFromAPausedGeneration(boolean losesManager, boolean hasFirewall) {
@@ -318,6 +320,7 @@ class ReturningComputerTest {
     }
 
     /** The backup is older than the sale, which began with two voters. The other one has lost its first log since. */
+    @Tag("release")
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4})
     void shouldKeepTheBidsOfASaleThatARestoredComputerHasForgotten(long seed) {
