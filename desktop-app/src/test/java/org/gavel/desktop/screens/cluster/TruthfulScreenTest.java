@@ -1,10 +1,11 @@
 package org.gavel.desktop.screens.cluster;
 
+import java.util.EnumSet;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.BiConsumer;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,10 +40,11 @@ class TruthfulScreenTest {
         play(seed, FAULTS, FaultyCluster::next);
     }
 
-    static Stream<FaultyCluster.Fault> faults() {
-        return Stream.of(FaultyCluster.Fault.values())
-                .filter(fault -> fault != FaultyCluster.Fault.RESTART)
-                .filter(fault -> TestProfile.isFull() || fault.ordinal() % 3 == 0);
+    /** The sample has one fault for each shape of cluster. */
+    static Set<FaultyCluster.Fault> faults() {
+        return TestProfile.isFull()
+                ? EnumSet.complementOf(EnumSet.of(FaultyCluster.Fault.RESTART))
+                : EnumSet.of(FaultyCluster.Fault.KILL, FaultyCluster.Fault.POWER_CUT, FaultyCluster.Fault.PARTITION);
     }
 
     @Tag("ci")

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Set;
 import org.gavel.protocol.auction.SaleAction;
 import org.gavel.protocol.ledger.Change;
-import org.gavel.testing.TestProfile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class CombinedCorrectionsTest {
     private static final int USUAL_SEEDS = 60;
     private static final long FIRST_SEED = Long.getLong("gavel.firstSeed", 1);
-    private static final int SEEDS = Integer.getInteger("gavel.seeds", TestProfile.size(20, USUAL_SEEDS));
+    private static final int SEEDS = Integer.getInteger("gavel.seeds", USUAL_SEEDS);
     private static final int SALE_STEPS = 50;
     private static final int DESK_STEPS = 14;
     private static final int SECOND_SALE_STEPS = 15;

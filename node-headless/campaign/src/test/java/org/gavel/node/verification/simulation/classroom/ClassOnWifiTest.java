@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Plays a few seeds of the scoreboard's hardest cells, with thirty nodes. */
 class ClassOnWifiTest {
     private static final long FIRST_SEED = TestSeed.or(1);
-    private static final int SEEDS = Integer.getInteger("gavel.seeds", TestProfile.size(1, 10));
+    private static final int SEEDS = Integer.getInteger("gavel.seeds", TestProfile.size(2, 10));
 
     @ParameterizedTest
     @CsvSource({
