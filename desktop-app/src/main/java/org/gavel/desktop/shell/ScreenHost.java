@@ -13,6 +13,7 @@ import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.StackPane;
 import org.gavel.desktop.model.ClusterView;
 import org.gavel.desktop.model.Tick;
+import org.gavel.desktop.model.event.UnconfirmedErasures;
 import org.gavel.desktop.model.faults.UserFaults;
 import org.gavel.desktop.shell.bars.Bars;
 import org.gavel.desktop.ui.BoardLine;
@@ -27,6 +28,7 @@ import org.gavel.protocol.identity.Uid;
 abstract class ScreenHost implements Desk {
     private final ReadOnlyObjectWrapper<ClusterView> view = new ReadOnlyObjectWrapper<>(ClusterView.EMPTY);
     private final UserFaults userFaults = new UserFaults();
+    private final UnconfirmedErasures unconfirmedErasures = new UnconfirmedErasures();
     private final ObjectProperty<Uid> selectedNode = new SimpleObjectProperty<>(Uid.NOBODY);
     private final ObjectProperty<List<BoardLine>> board = new SimpleObjectProperty<>(List.of());
     private final ObjectProperty<String> selectedAuction = new SimpleObjectProperty<>("");
@@ -129,6 +131,11 @@ abstract class ScreenHost implements Desk {
     @Override
     public final UserFaults userFaults() {
         return userFaults;
+    }
+
+    @Override
+    public final UnconfirmedErasures unconfirmedErasures() {
+        return unconfirmedErasures;
     }
 
     @Override

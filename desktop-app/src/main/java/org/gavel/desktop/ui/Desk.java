@@ -20,6 +20,7 @@ import org.gavel.desktop.model.Tick;
 import org.gavel.desktop.model.event.EventAccess;
 import org.gavel.desktop.model.event.EventStatus;
 import org.gavel.desktop.model.event.KnownEvent;
+import org.gavel.desktop.model.event.UnconfirmedErasures;
 import org.gavel.desktop.model.faults.UserFaults;
 import org.gavel.desktop.model.phones.PhoneStatus;
 import org.gavel.desktop.model.preferences.Preferences;
@@ -130,6 +131,8 @@ public interface Desk {
     Replays past();
 
     UserFaults userFaults();
+
+    UnconfirmedErasures unconfirmedErasures();
 
     /** Notes a fault under the present time once its command has succeeded, and returns the command. */
     default <T> CompletableFuture<T> noteFault(String text, CompletableFuture<T> command) {

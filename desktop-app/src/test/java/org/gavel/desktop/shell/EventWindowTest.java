@@ -42,6 +42,7 @@ import org.gavel.node.client.event.ComputerState;
 import org.gavel.node.client.event.NextStep;
 import org.gavel.node.client.event.PhotoCopies;
 import org.gavel.node.client.event.Protection;
+import org.gavel.node.client.event.StrayCopies;
 import org.gavel.node.event.Comparison;
 import org.gavel.node.event.EventSentences;
 import org.gavel.node.event.LocalChecks;
@@ -454,6 +455,38 @@ class EventWindowTest {
 
         await("a new connection", () -> event.opened.size() == 2);
         assertThat(event.calls).containsExactly("erase " + FakeEvent.NAME);
+    }
+
+    @Test
+    void shouldTickTheErasureOnlyAfterEveryComputerHasConfirmedIt() {
+        event.put(
+                "silent-1",
+                "Silent sale",
+                SampleSale.waiting("silent", 1, SampleSale.ME)
+                        .end(1, "withdrawn")
+                        .state("finished"));
+        event.books.append(event.books.ledger().changes().name(1, "Ada"), "");
+        openEvent();
+        event.eraseWith(() -> {
+            throw new IllegalStateException("The answer was lost.");
+        });
+        eraseFromTheOverview();
+        TestWindow.run(() -> event.books.append(event.books.ledger().changes().name(1, "Guest A"), ""));
+        await("a new connection", () -> event.opened.size() == 2);
+        awaitPart("#ready-erase-detail", "Desk 2 and Desk 3 may still have them");
+
+        event.eraseWith(() -> new StrayCopies(List.of(event.desk2()), List.of()));
+        eraseFromTheOverview();
+        awaitText("#ready-erase-detail", "Desk 2 may still have them");
+
+        event.eraseWith(() -> new StrayCopies(List.of(), List.of()));
+        eraseFromTheOverview();
+        awaitText("#ready-erase-detail", "The bills name no guest");
+    }
+
+    private void eraseFromTheOverview() {
+        press("ready-erase");
+        press(Ids.yes(EndingDialogs.ERASE));
     }
 
     @Test

@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.gavel.desktop.feed.ClusterFeed;
 import org.gavel.desktop.feed.FeedSettings;
 import org.gavel.desktop.feed.FoundCluster;
@@ -102,6 +103,7 @@ public final class FakeEvent implements EventAccess, FeedSource {
     private WebDirectory directory = WebDirectory.empty("7KQ2MXP4R9");
     private NextStep nextStep = NextStep.NONE;
     private boolean answers = true;
+    private Supplier<StrayCopies> erasure = () -> new StrayCopies(List.of(desk2()), List.of());
     private Optional<Comparison> comparison = Optional.empty();
     private Protection protection = PROTECTED;
     private List<EventProblem> findings = List.of();
@@ -436,7 +438,12 @@ public final class FakeEvent implements EventAccess, FeedSource {
     @Override
     public synchronized StrayCopies eraseNames(String name) {
         calls.add("erase " + name);
-        return new StrayCopies(List.of(desk2()), List.of());
+        return erasure.get();
+    }
+
+    /** Decides how the following erasures end. */
+    public synchronized void eraseWith(Supplier<StrayCopies> outcome) {
+        erasure = outcome;
     }
 
     @Override

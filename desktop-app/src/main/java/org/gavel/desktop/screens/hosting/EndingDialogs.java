@@ -91,13 +91,18 @@ public final class EndingDialogs {
 
     private void erase() {
         EventAccess access = desk.events().orElseThrow();
-        String name = desk.event().orElseThrow().local().name();
+        EventStatus event = desk.event().orElseThrow();
+        String name = event.local().name();
+        desk.unconfirmedErasures().set(name, event.profile().computers());
         Notice waiting = Notice.of("Erasing the names", "This takes a few seconds.");
         desk.notify(waiting);
         desk.background()
                 .call(() -> access.eraseNames(name))
                 .whenCompleteAsync(
                         (missed, failure) -> {
+                            if (failure == null) {
+                                desk.unconfirmedErasures().set(name, missed.unreached());
+                            }
                             desk.withdraw(waiting);
                             desk.notify(outcome(name, missed, failure));
                         },

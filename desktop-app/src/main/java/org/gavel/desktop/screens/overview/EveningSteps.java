@@ -30,12 +30,20 @@ final class EveningSteps {
         over = BiddingState.of(sales) == BiddingState.ENDED;
     }
 
-    /** @param off the event's computers that are not connected */
+    /** @param unconfirmed the event's computers that may have the names although the ledger has none */
     static List<ReadyStep> of(
-            String eventName, EventProfile profile, List<Computer> off, List<SaleSummary> sales, Ledger ledger) {
+            String eventName,
+            EventProfile profile,
+            List<Computer> unconfirmed,
+            List<SaleSummary> sales,
+            Ledger ledger) {
         EveningSteps steps = new EveningSteps(profile, sales, ledger);
         return List.of(
-                steps.selling(), steps.payments(), steps.results(), steps.computers(), steps.names(eventName, off));
+                steps.selling(),
+                steps.payments(),
+                steps.results(),
+                steps.computers(),
+                steps.names(eventName, unconfirmed));
     }
 
     /** Finds a sale that has no lots left, unless another one waits for its start. */
@@ -109,10 +117,11 @@ final class EveningSteps {
                 : new ReadyStep(Kind.RETURN, over, "The event is on one computer", "");
     }
 
-    private ReadyStep names(String eventName, List<Computer> off) {
+    private ReadyStep names(String eventName, List<Computer> unconfirmed) {
         boolean erased = over && !ledger.isIncomplete() && !Pseudonyms.anyRealName(ledger);
-        if (erased && !off.isEmpty()) {
-            return new ReadyStep(Kind.ERASE, false, EventSentences.names(off) + " may still have them", "Erase names…");
+        if (erased && !unconfirmed.isEmpty()) {
+            return new ReadyStep(
+                    Kind.ERASE, false, EventSentences.names(unconfirmed) + " may still have them", "Erase names…");
         }
         return erased
                 ? new ReadyStep(Kind.ERASE, true, otherCopies(eventName), "Delete this event…")

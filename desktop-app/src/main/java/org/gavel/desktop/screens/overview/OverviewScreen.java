@@ -261,7 +261,11 @@ public final class OverviewScreen implements Screen {
             } else {
                 ready.show(
                         EveningSteps.of(
-                                event.local().name(), event.profile(), event.computersOff(), all, source.ledger()),
+                                event.local().name(),
+                                event.profile(),
+                                desk.unconfirmedErasures().mayHaveNames(event),
+                                all,
+                                source.ledger()),
                         known && source.isLoaded(),
                         event.placeholder());
             }
