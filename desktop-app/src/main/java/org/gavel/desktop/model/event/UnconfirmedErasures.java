@@ -3,8 +3,7 @@ package org.gavel.desktop.model.event;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
-import org.gavel.protocol.identity.Uid;
+import java.util.function.Predicate;
 import org.gavel.protocol.web.Computer;
 
 /**
@@ -12,21 +11,28 @@ import org.gavel.protocol.web.Computer;
  * because it loses the names before the nodes have rewritten their logs.
  */
 public final class UnconfirmedErasures {
-    private final Map<String, List<Uid>> computersByEvent = new HashMap<>();
+    private final Map<String, Predicate<Computer>> unconfirmedByEvent = new HashMap<>();
 
-    /** Records that just these computers of the event have yet to confirm. */
-    public void set(String eventName, List<Computer> computers) {
-        computersByEvent.put(eventName, computers.stream().map(Computer::id).toList());
+    /** Records that no computer of the event has confirmed yet, which stays so if the erasure fails. */
+    public void begin(String eventName) {
+        unconfirmedByEvent.put(eventName, computer -> true);
+    }
+
+    /** Records that all computers but these have confirmed. */
+    public void finish(String eventName, List<Computer> unreached) {
+        unconfirmedByEvent.put(eventName, isOneOf(unreached));
     }
 
     /** Returns the event's computers that are off or have not confirmed, and so may have the names on their disks. */
     public List<Computer> mayHaveNames(EventStatus event) {
-        List<Uid> ids = Stream.concat(
-                        event.computersOff().stream().map(Computer::id),
-                        computersByEvent.getOrDefault(event.local().name(), List.of()).stream())
-                .toList();
+        Predicate<Computer> unconfirmed =
+                unconfirmedByEvent.getOrDefault(event.local().name(), computer -> false);
         return event.profile().computers().stream()
-                .filter(computer -> ids.contains(computer.id()))
+                .filter(unconfirmed.or(isOneOf(event.computersOff())))
                 .toList();
+    }
+
+    private static Predicate<Computer> isOneOf(List<Computer> computers) {
+        return computer -> computers.stream().map(Computer::id).anyMatch(computer.id()::equals);
     }
 }

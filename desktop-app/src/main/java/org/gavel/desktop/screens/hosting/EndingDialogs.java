@@ -91,9 +91,8 @@ public final class EndingDialogs {
 
     private void erase() {
         EventAccess access = desk.events().orElseThrow();
-        EventStatus event = desk.event().orElseThrow();
-        String name = event.local().name();
-        desk.unconfirmedErasures().set(name, event.profile().computers());
+        String name = desk.event().orElseThrow().local().name();
+        desk.unconfirmedErasures().begin(name);
         Notice waiting = Notice.of("Erasing the names", "This takes a few seconds.");
         desk.notify(waiting);
         desk.background()
@@ -101,7 +100,7 @@ public final class EndingDialogs {
                 .whenCompleteAsync(
                         (missed, failure) -> {
                             if (failure == null) {
-                                desk.unconfirmedErasures().set(name, missed.unreached());
+                                desk.unconfirmedErasures().finish(name, missed.unreached());
                             }
                             desk.withdraw(waiting);
                             desk.notify(outcome(name, missed, failure));
